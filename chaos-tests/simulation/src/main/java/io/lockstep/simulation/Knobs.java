@@ -4,12 +4,14 @@ import io.lockstep.codecs.venue.Exchange;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.simulation.positions.Action;
 import io.lockstep.simulation.positions.Combinations;
+import io.lockstep.simulation.positions.ProgramScript;
 import io.lockstep.simulation.recovery.RecoveryPlan;
 import io.lockstep.simulation.world.ClusterSettings;
 import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.simulation.world.VenueRules;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.simulation.world.WorldSettings;
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.venue.faults.Fault;
 import java.util.ArrayList;
@@ -18,6 +20,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that a seed decides about its world: how it is made, which classes of faults exist in it, and what goes wrong
@@ -51,6 +54,8 @@ record Knobs(
 
     /** The first level with all the commands that position worlds send. */
     static final int FIRST_POSITION_LEVEL = 8;
+
+    static final int FIRST_PROGRAM_LEVEL = Behaviour.HEDGED_POSITIONS.level() - 1;
 
     private static final long SHORTEST_MS = 20;
     private static final Set<FaultKind> UPGRADES = EnumSet.range(FaultKind.MEMBER_UPGRADED, FaultKind.LEVEL_RAISED);
@@ -119,6 +124,13 @@ record Knobs(
         return hasPositions ? of(seed).shortened().withPositions(seed) : of(seed);
     }
 
+    /** The world that {@code simulate} runs, with all its features. The seed selects a level or an exchange that is null. */
+    static Knobs of(long seed, boolean hasPositions, @Nullable Integer level, @Nullable Exchange exchange) {
+        final Knobs drawn = of(seed, hasPositions).withCombinationsOf(seed);
+        final Knobs knobs = (level == null ? drawn : drawn.atLevel(level)).withDefaultsOf(seed);
+        return (exchange == null ? knobs.atExchangeOf(seed) : knobs.at(exchange)).withProgramsOf(seed);
+    }
+
     /** A position world costs more for each second than a world of plain orders. */
     private Knobs shortened() {
         return withAttackMs(attackMs * 2 / 3);
@@ -165,6 +177,38 @@ record Knobs(
                         .filter(each -> each.kind() != Action.Kind.HANDLE_EXITS || !world.isUpgradable())
                         .toList(),
                 isLevelFixed);
+    }
+
+    /** Two thirds of the seeds have random programs on further exchanges and coins in their position world. */
+    static boolean hasPrograms(long seed) {
+        return Math.floorMod(seed + seed / 3, 3) != 0;
+    }
+
+    /** Programs need the level with hedged positions. Half of their worlds have only the faults of their script. */
+    Knobs withProgramsOf(long seed) {
+        if (!world.hasPositions() || !hasPrograms(seed) || (isLevelFixed && world.firstLevel() < FIRST_PROGRAM_LEVEL)) {
+            return this;
+        }
+        final SplittableRandom random = new SplittableRandom(Long.rotateLeft(seed, Integer.SIZE));
+        final WorldSettings settings = world.withPrograms(random.nextLong())
+                .withFirstLevel(isLevelFixed ? world.firstLevel() : Math.max(world.firstLevel(), Levels.NEWEST - 1));
+        final boolean isCalm = random.nextInt(4) == 0 && (isLevelFixed || !settings.isUpgradable());
+        final long durationMs = attackMs + 15_000;
+        final Knobs extended = new Knobs(
+                settings,
+                durationMs,
+                isLossy && !isCalm,
+                isCalm ? Set.of() : venueFaults,
+                isCalm ? List.of() : faults,
+                broken,
+                actions,
+                isLevelFixed);
+        return extended.withActions(
+                ProgramScript.draw(random, durationMs, settings.markets(), extended.busyShardOf(seed)));
+    }
+
+    int busyShardOf(long seed) {
+        return new SplittableRandom(seed).nextInt(world.markets().size());
     }
 
     boolean hasFaults() {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Writes a world's entries, outputs and actions to the story, if there is one. */
 record Narrator(World world, @Nullable Story story) implements ClusterObserver {
     long nowMs() {
-        return (world.time().nowNs() - VirtualTime.START_NS) / VirtualTime.MS;
+        return (world.time().nowNs() - world.settings().startNs()) / VirtualTime.MS;
     }
 
     @Override

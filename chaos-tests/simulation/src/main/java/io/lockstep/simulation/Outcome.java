@@ -1,5 +1,6 @@
 package io.lockstep.simulation;
 
+import io.lockstep.simulation.harm.HedgeResults;
 import io.lockstep.simulation.world.Encounter;
 import io.lockstep.simulation.world.Exemption;
 import io.lockstep.simulation.world.Mark;
@@ -28,6 +29,7 @@ record Outcome(
         Map<Mark, Long> marks,
         Map<Exemption, Long> exemptions,
         Map<Encounter, Long> encounters,
+        HedgeResults.Figures hedges,
         long hash) {
     boolean isGood() {
         return violations.isEmpty();

@@ -4,26 +4,20 @@ import io.lockstep.cell.audit.ResultTable;
 import io.lockstep.codecs.Release;
 import io.lockstep.codecs.venue.ExchangeNames;
 import io.lockstep.codecs.venue.VenueRegistry;
-import io.lockstep.simulation.hedge.HedgeWorlds;
 import io.lockstep.simulation.month.Months;
 import io.lockstep.simulation.world.Checker;
-import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -126,8 +120,11 @@ public final class SimulateMain implements Callable<Integer> {
     @Option(
             names = "--hedges",
             description =
-                    "Run only worlds with a hedged position on two exchanges that fail separately. With --level 9, today's rules are still checked.")
+                    "Run only position worlds with random programs, which hold single and hedged positions on two or three exchanges. Other seeds are skipped and not counted.")
     private boolean hasHedges;
+
+    @Option(names = "--counters", description = "Also print how often each fault, situation and exemption occurred.")
+    private boolean showsCounters;
 
     @Option(names = "--keep-going", description = "Continue after a failure.")
     private boolean isToGoOn;
@@ -165,6 +162,8 @@ public final class SimulateMain implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
 
+    private final HedgeTotals hedges = new HedgeTotals();
+
     private SimulateMain() {}
 
     public static void main(String[] args) {
@@ -181,8 +180,10 @@ public final class SimulateMain implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--venue must be one of " + VenueRegistry.names() + ", but is " + venue);
         }
-        if (hasHedges) {
-            return hedges();
+        if (hasHedges && (hasMonths || hasBackstops || showsCoverage || isOfMutants || isOfCheckers)) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--hedges cannot be combined with --months, --backstops, --coverage, --mutants or --checkers");
         }
         if (hasMonths) {
             return months();
@@ -193,8 +194,8 @@ public final class SimulateMain implements Callable<Integer> {
         if (isOfCheckers) {
             return checkers();
         }
-        hasPositions |= hasBackstops || showsCoverage;
-        requireLevel(hasPositions ? Knobs.FIRST_POSITION_LEVEL : Levels.FIRST);
+        hasPositions |= hasBackstops || showsCoverage || hasHedges;
+        requireLevel(hasHedges ? Knobs.FIRST_PROGRAM_LEVEL : hasPositions ? Knobs.FIRST_POSITION_LEVEL : Levels.FIRST);
         final Totals totals = new Totals(hasPositions);
         if (trace != null) {
             replay(trace, totals);
@@ -208,7 +209,14 @@ public final class SimulateMain implements Callable<Integer> {
         if (showsCoverage && !totals.encounters().missing().isEmpty()) {
             return UNSEEN;
         }
-        return totals.seeds() >= SEEDS_THAT_COVER && !totals.unseen().isEmpty() ? UNSEEN : 0;
+        return misses(totals) ? UNSEEN : 0;
+    }
+
+    /** Only worlds without programs count the situations of the rules for stops. */
+    private boolean misses(Totals totals) {
+        return totals.seeds() >= SEEDS_THAT_COVER
+                && !hasHedges
+                && !totals.unseen().isEmpty();
     }
 
     private @Nullable ResultTable table() {
@@ -234,46 +242,6 @@ public final class SimulateMain implements Callable<Integer> {
         spec.commandLine().getOut().println(json ? months.json() : months.text());
         spec.commandLine().getOut().flush();
         return months.failures().isEmpty() ? 0 : WRONG;
-    }
-
-    private int hedges() {
-        final int lowest = Behaviour.HEDGED_POSITIONS.level() - 1;
-        requireLevel(lowest);
-        if (venue != null
-                || hasMonths
-                || hasPositions
-                || hasBackstops
-                || showsCoverage
-                || isOfMutants
-                || isOfCheckers
-                || trace != null
-                || store != null
-                || record != null) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--hedges takes only --seed, --seeds, --minutes, --threads, --level, --keep-going, --story and --json");
-        }
-        final HedgeWorlds worlds = new HedgeWorlds(level == null ? Levels.NEWEST : level);
-        final long startNs = System.nanoTime();
-        final AtomicLong next = new AtomicLong();
-        final Runnable worker = () -> {
-            for (long i = next.getAndIncrement();
-                    i < seedCount()
-                            && !isOver(startNs)
-                            && (isToGoOn || worlds.failures().isEmpty());
-                    i = next.getAndIncrement()) {
-                worlds.run(firstSeed() + i, isStoryWanted ? System.err::println : null);
-            }
-        };
-        try (ExecutorService pool = Executors.newCachedThreadPool()) {
-            Stream.generate(() -> CompletableFuture.runAsync(worker, pool))
-                    .limit(isStoryWanted ? 1 : Math.max(1, threads))
-                    .toList()
-                    .forEach(CompletableFuture::join);
-        }
-        spec.commandLine().getOut().println(json ? worlds.json() : worlds.text());
-        spec.commandLine().getOut().flush();
-        return worlds.failures().isEmpty() ? 0 : WRONG;
     }
 
     private void requireLevel(int lowest) {
@@ -315,9 +283,7 @@ public final class SimulateMain implements Callable<Integer> {
     }
 
     private Knobs knobs(long ofSeed, boolean isPositionWorld) {
-        final Knobs drawn = Knobs.of(ofSeed, isPositionWorld).withCombinationsOf(ofSeed);
-        final Knobs knobs = (level == null ? drawn : drawn.atLevel(level)).withDefaultsOf(ofSeed);
-        return venue == null ? knobs.atExchangeOf(ofSeed) : knobs.at(VenueRegistry.named(venue));
+        return Knobs.of(ofSeed, isPositionWorld, level, venue == null ? null : VenueRegistry.named(venue));
     }
 
     private long firstSeed() {
@@ -326,7 +292,8 @@ public final class SimulateMain implements Callable<Integer> {
 
     private LongStream selectedSeeds() {
         return LongStream.iterate(firstSeed(), each -> each + 1)
-                .filter(each -> !hasBackstops || Knobs.hasBackstops(each));
+                .filter(each -> !hasBackstops || Knobs.hasBackstops(each))
+                .filter(each -> hasHedges ? Knobs.hasPrograms(each) : !showsCoverage || !Knobs.hasPrograms(each));
     }
 
     private void replay(Path file, Totals totals) throws IOException {
@@ -354,6 +321,7 @@ public final class SimulateMain implements Callable<Integer> {
                 () -> (!totals.failed().isEmpty() && !isToGoOn) || isOver(startNs),
                 outcome -> {
                     totals.add(outcome);
+                    hedges.add(outcome, knobs(outcome.seed(), hasPositions).actions());
                     printFailure(totals, outcome);
                     if (totals.seeds() % SEEDS_PER_MESSAGE == 0 || !outcome.isGood()) {
                         System.err.println(totals.text());
@@ -410,21 +378,31 @@ public final class SimulateMain implements Callable<Integer> {
     private void print(Totals totals) throws IOException {
         final PrintWriter out = spec.commandLine().getOut();
         if (json) {
-            out.println(totals.json());
+            out.println(hasHedges ? hedges.json(totals) : totals.json());
         } else {
-            totals.faults().forEach((fault, times) -> out.printf("%,12d %s%n", times, fault));
-            totals.marks().forEach((mark, times) -> out.printf("%,12d seen %s%n", times, mark));
-            totals.exemptions().forEach((cause, times) -> out.printf("%,12d exempt %s%n", times, cause.text()));
-            if (showsCoverage) {
-                totals.encounters().lines().forEach(out::println);
-            }
-            out.println("never seen: " + totals.unseen());
+            details(totals).forEach(out::println);
             out.println(totals.text());
-            totals.failed()
-                    .forEach(outcome -> outcome.violations().stream()
-                            .limit(VIOLATIONS_SHOWN)
-                            .forEach(violation -> out.println(totals.label(outcome) + ": " + violation)));
+            out.println(totals.failed().isEmpty() ? "Passed" : "FAILED");
         }
         out.flush();
+    }
+
+    private List<String> details(Totals totals) {
+        final List<String> lines = new ArrayList<>();
+        if (showsCounters) {
+            totals.faults().forEach((fault, times) -> lines.add("%,12d %s".formatted(times, fault)));
+            totals.marks().forEach((mark, times) -> lines.add("%,12d seen %s".formatted(times, mark)));
+            totals.exemptions().forEach((cause, times) -> lines.add("%,12d exempt %s".formatted(times, cause.text())));
+        }
+        if (showsCounters || misses(totals)) {
+            lines.add("never seen: " + totals.unseen());
+        }
+        lines.addAll(showsCoverage ? totals.encounters().lines() : List.of());
+        lines.addAll(hasHedges ? hedges.lines() : List.of());
+        totals.failed()
+                .forEach(outcome -> outcome.violations().stream()
+                        .limit(VIOLATIONS_SHOWN)
+                        .forEach(violation -> lines.add(totals.label(outcome) + ": " + violation)));
+        return lines;
     }
 }

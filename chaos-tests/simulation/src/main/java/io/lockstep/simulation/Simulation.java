@@ -7,6 +7,7 @@ import io.lockstep.codecs.outbox.FillAppliedDecoder;
 import io.lockstep.codecs.outbox.FillOrigin;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.simulation.firm.FirmSimulation;
+import io.lockstep.simulation.harm.HedgeResults;
 import io.lockstep.simulation.positions.Action;
 import io.lockstep.simulation.positions.PositionTrading;
 import io.lockstep.simulation.positions.Users;
@@ -37,6 +38,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +58,10 @@ final class Simulation implements ClusterObserver {
     private static final int MOST_VIOLATIONS = 20;
 
     private static final long CAUGHT_UP_WITHIN_NS = 120 * VirtualTime.SECOND;
+
+    /** A restore undoes acknowledged inputs and committed orders. Recovery worlds check what remains of these promises. */
+    private static final Set<Checker> NEED_WHOLE_LOG =
+            EnumSet.of(Checker.ACKNOWLEDGED, Checker.ONCE, Checker.LOST, Checker.INVENTED, Checker.DOUBT);
 
     private final long seed;
     private final Knobs knobs;
@@ -108,16 +114,17 @@ final class Simulation implements ClusterObserver {
     }
 
     private PositionTrading newPositions() {
-        if (Knobs.hasBackstops(seed) && seed % 2 != 0) {
+        final boolean hasPrograms = knobs.world().rules().hasPrograms();
+        if (Knobs.hasBackstops(seed) && seed % 2 != 0 && !hasPrograms) {
             world.hedge();
         }
-        if (knobs.actions().stream().anyMatch(Action::shutsDown)) {
+        if (hasPrograms || knobs.actions().stream().anyMatch(Action::shutsDown)) {
             world.useBookmarks();
         }
         return new PositionTrading(
                 world,
                 this,
-                new Users(world, this, knobs.actions(), Knobs.busyShard(seed), random.split()),
+                new Users(world, this, knobs.actions(), knobs.busyShardOf(seed), random.split()),
                 knobs.isLevelFixed(),
                 knobs.hasFaults());
     }
@@ -167,6 +174,7 @@ final class Simulation implements ClusterObserver {
             onAction(knobs.world().exchange().name() + ", level "
                     + knobs.world().firstLevel() + ", " + knobs.world().rules() + (hasBackstops ? ", backstops" : "")
                     + (world.market().isHedged() ? ", hedge mode" : ""));
+            world.markets().all().forEach(each -> onNote(each.toString()));
         }
         if (hasInitDefaults) {
             world.prepareForBackstops();
@@ -177,9 +185,14 @@ final class Simulation implements ClusterObserver {
         if (positions != null) {
             positions.start(random.split(), !hasInitDefaults && Knobs.hasRestingEntries(seed));
         }
+        if (knobs.world().rules().hasPrograms() && seed % 4 != 0) {
+            world.market().deepen();
+        }
         nemesis.begin();
+        final Runnable endFaults =
+                world.troubles().begin(knobs.hasFaults() ? world.markets().all() : List.of());
         for (final Fault fault : knobs.venueFaults()) {
-            world.venue().setFault(fault, true);
+            world.venues().forEach(venue -> venue.setFault(fault, true));
         }
         world.cluster().setLossy(knobs.isLossy());
         final long untilNs = world.time().nowNs() + knobs.attackMs() * VirtualTime.MS;
@@ -193,15 +206,19 @@ final class Simulation implements ClusterObserver {
             world.tick();
             world.checkAcknowledged(sources, this);
         }
+        endFaults.run();
         if (violations.isEmpty()) {
             converge();
         }
     }
 
     private void converge() throws IOException {
+        if (positions != null) {
+            positions.endExchangeFaults();
+        }
         nemesis.healAll();
         world.network().healAll();
-        world.venue().setFaults(false);
+        world.venues().forEach(venue -> venue.setFaults(false));
         world.cluster().setLossy(false);
         if (positions != null) {
             positions.drill(random.split());
@@ -238,7 +255,9 @@ final class Simulation implements ClusterObserver {
         world.checkAcknowledged(sources, this);
         committed.learnShards(world.engine().shards());
         final OrderAudit audit = OrderAudit.of(
-                VenueLedgerFile.read(directory.resolve(VenueLedger.FILE_NAME)), committed, ModelledGateway.CELL);
+                VenueLedgerFile.readAllExchanges(directory.resolve(VenueLedger.FILE_NAME)),
+                committed,
+                ModelledGateway.CELL);
         audit.duplicates().forEach(each -> onViolation(Checker.DUPLICATE, each));
         audit.lost().forEach(each -> onViolation(Checker.LOST, each));
         audit.invented().forEach(each -> onViolation(Checker.INVENTED, each));
@@ -271,7 +290,9 @@ final class Simulation implements ClusterObserver {
         narrator.onOutput(entry, buffer, offset, length);
         if (positions == null || !isOutsideFill(buffer, offset)) {
             committed.onOutput(buffer, offset);
-        } else if (knobs.actions().stream().noneMatch(action -> action.kind() == Action.Kind.OUTSIDE_TRADE)) {
+        } else if (knobs.actions().stream()
+                .noneMatch(
+                        action -> action.kind() == Action.Kind.OUTSIDE_TRADE || action.kind() == Action.Kind.RESTORE)) {
             onViolation(Checker.BACKSTOPPED, "a trade was reported without its order");
         }
         doubts.onOutput(buffer, offset);
@@ -315,7 +336,8 @@ final class Simulation implements ClusterObserver {
 
     @Override
     public void onViolation(Checker checker, String what) {
-        if (checkers.contains(checker) && violations.size() < MOST_VIOLATIONS) {
+        final boolean isUnknowable = positions != null && positions.hasLostLog() && NEED_WHOLE_LOG.contains(checker);
+        if (checkers.contains(checker) && !isUnknowable && violations.size() < MOST_VIOLATIONS) {
             narrator.onViolation(checker, what);
             violations.add(new Violation(checker, what));
         }
@@ -395,6 +417,7 @@ final class Simulation implements ClusterObserver {
                 marks,
                 exemptions,
                 encounters,
+                positions == null ? new HedgeResults().figures() : positions.hedgeResults(),
                 world.cluster().agreed().lastHash());
     }
 }

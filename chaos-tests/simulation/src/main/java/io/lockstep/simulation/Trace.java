@@ -7,7 +7,6 @@ import com.fasterxml.jackson.core.JsonToken;
 import io.lockstep.codecs.venue.Exchange;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.simulation.positions.Action;
-import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.simulation.world.WorldSettings;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.venue.faults.Fault;
@@ -21,7 +20,7 @@ import java.util.Set;
 
 /**
  * What was decided about a world, as JSON: the seed says how the world is made and where its smaller chances come from; what
- * goes wrong stands here, so that it can be made less. Fields: {@code seed, venue, positions, initDefaults, feeCoin, attackMs, isLossy, broken, venueFaults} (their
+ * goes wrong stands here, so that it can be made less. Fields: {@code seed, venue, positions, initDefaults, feeCoin, programs, attackMs, isLossy, broken, venueFaults} (their
  * words), {@code faults} (each {@code atMs, kind, target, forMs}), {@code level, isLevelFixed} and {@code actions} (each
  * {@code "atMs kind shard seed"}).
  */
@@ -35,6 +34,7 @@ record Trace(long seed, Knobs knobs) {
             json.writeBooleanField("positions", knobs.world().hasPositions());
             json.writeBooleanField("initDefaults", knobs.world().rules().hasInitDefaults());
             json.writeBooleanField("feeCoin", knobs.world().rules().hasFeeCoin());
+            json.writeNumberField("programs", knobs.world().rules().programSeed());
             json.writeNumberField("attackMs", knobs.attackMs());
             json.writeBooleanField("isLossy", knobs.isLossy());
             json.writeStringField("broken", knobs.broken().name());
@@ -74,6 +74,7 @@ record Trace(long seed, Knobs knobs) {
             boolean hasPositions = false;
             boolean hasInitDefaults = false;
             boolean hasFeeCoin = false;
+            long programSeed = 0;
             long attackMs = 0;
             boolean isLossy = false;
             Knobs.Broken broken = Knobs.Broken.NOTHING;
@@ -91,6 +92,7 @@ record Trace(long seed, Knobs knobs) {
                     case "positions" -> hasPositions = json.getBooleanValue();
                     case "initDefaults" -> hasInitDefaults = json.getBooleanValue();
                     case "feeCoin" -> hasFeeCoin = json.getBooleanValue();
+                    case "programs" -> programSeed = json.getLongValue();
                     case "attackMs" -> attackMs = json.getLongValue();
                     case "isLossy" -> isLossy = json.getBooleanValue();
                     case "broken" -> broken = Knobs.Broken.valueOf(json.getText());
@@ -105,7 +107,8 @@ record Trace(long seed, Knobs knobs) {
             require(level >= 0 && level <= Levels.NEWEST, "unknown level " + level);
             final Knobs varied = Knobs.of(seed, hasPositions).at(exchange);
             final Knobs drawn = hasInitDefaults ? varied.withDefaultsOf(seed) : varied;
-            final WorldSettings world = hasFeeCoin ? drawn.world().withFeeCoin() : drawn.world();
+            final WorldSettings first = hasFeeCoin ? drawn.world().withFeeCoin() : drawn.world();
+            final WorldSettings world = programSeed == 0 ? first : first.withPrograms(programSeed);
             return new Trace(
                     seed,
                     new Knobs(
@@ -171,7 +174,7 @@ record Trace(long seed, Knobs knobs) {
             final String[] words = text.split(" ", -1);
             require(words.length == 4, "an action has a time, kind, shard and seed, but is " + text);
             final int shardId = Integer.parseInt(words[2]);
-            require(shardId >= 0 && shardId < TradedWorld.SHARDS, "unknown shard " + shardId);
+            require(shardId >= 0, "unknown shard " + shardId);
             actions.add(new Action(
                     Long.parseLong(words[0]), Action.Kind.valueOf(words[1]), shardId, Integer.parseInt(words[3])));
         }

@@ -96,7 +96,7 @@ final class PositionWorldsTest {
     @Test
     void shouldFailForAnEmptyEntryOfTheCoverageTableWithoutAReason() {
         final StringWriter out = new StringWriter();
-        assertThat(SimulateMain.commandLine().setOut(new PrintWriter(out)).execute("--coverage", "--seed", "1"))
+        assertThat(SimulateMain.commandLine().setOut(new PrintWriter(out)).execute("--coverage", "--seed", "7"))
                 .isEqualTo(2);
         assertThat(out.toString())
                 .containsPattern("THIRD_ASSET_FEE .* [1-9]")

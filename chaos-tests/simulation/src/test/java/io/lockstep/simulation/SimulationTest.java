@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lockstep.cell.ChildOutput;
 import io.lockstep.cell.ChildProcess;
+import io.lockstep.simulation.harm.HedgeResults;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.Mark;
 import io.lockstep.simulation.world.Violation;
@@ -246,6 +247,7 @@ final class SimulationTest {
                 Map.of(),
                 Map.of(),
                 Map.of(),
+                new HedgeResults().figures(),
                 0);
     }
 
@@ -292,7 +294,20 @@ final class SimulationTest {
     void shouldKnowWhatItNeverSaw() {
         final Totals totals = new Totals(false);
         totals.add(new Outcome(
-                1, List.of(), 0, 0, 0, 0, 0, 0, Map.of(), Map.of(Mark.TAIL_CUT, 1L), Map.of(), Map.of(), 0));
+                1,
+                List.of(),
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                Map.of(),
+                Map.of(Mark.TAIL_CUT, 1L),
+                Map.of(),
+                Map.of(),
+                new HedgeResults().figures(),
+                0));
         assertThat(Set.copyOf(totals.unseen())).isEqualTo(EnumSet.complementOf(EnumSet.of(Mark.TAIL_CUT)));
     }
 
@@ -302,10 +317,10 @@ final class SimulationTest {
         final StringWriter direct = new StringWriter();
         SimulateMain.commandLine()
                 .setOut(new PrintWriter(selected))
-                .execute("--backstops", "--seed", "4", "--seeds", "2");
+                .execute("--backstops", "--seed", "4", "--seeds", "2", "--counters");
         SimulateMain.commandLine()
                 .setOut(new PrintWriter(direct))
-                .execute("--positions", "--seed", "6", "--seeds", "2");
+                .execute("--positions", "--seed", "6", "--seeds", "2", "--counters");
         assertThat(selected.toString()).isEqualTo(direct.toString()).contains("2 seeds");
 
         assertThat(selected.toString().lines().filter(line -> line.startsWith("never seen")))

@@ -71,7 +71,21 @@ public record Action(long atMs, Kind kind, int shardId, int seed) {
         SHUTDOWN(0),
         SHUTDOWN_AT_CANCEL(0),
         USE_TAKE_PROFITS(0),
-        PROBE_ENTRY(0);
+        PROBE_ENTRY(0),
+        // Only worlds with programs have the rest.
+        DECISION(0),
+        REDEFINE(0),
+        BINDING_LIMIT(0),
+        JOINT_JUMP(0),
+        DELEVERAGING(0),
+        RESTORE(0),
+        OUTAGE(0),
+        LOST_RESPONSES(0),
+        MAINTENANCE(0),
+        FEED_DOWN(0),
+        REJECTIONS(0),
+        MARGIN_WITHDRAWAL(0),
+        TREND(0);
 
         private final int weight;
 

@@ -2,9 +2,12 @@ package io.lockstep.simulation.positions;
 
 import io.lockstep.commands.CancelAll;
 import io.lockstep.commands.ClosePosition;
+import io.lockstep.commands.ControlStrategy;
 import io.lockstep.commands.HaltTrading;
 import io.lockstep.commands.RaiseLevel;
 import io.lockstep.commands.SetLimit;
+import io.lockstep.simulation.harm.HarmChecker;
+import io.lockstep.simulation.programs.Programs;
 import io.lockstep.simulation.stops.StopChecker;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.ClusterObserver;
@@ -23,6 +26,7 @@ import java.util.stream.IntStream;
 /** Ends a world whose faults are healed: prices cross the stops, and a loss limit or the operator closes the rest. Limits and automatic halts stay. */
 public final class Drill {
     private static final int CLOSE_SECONDS = 30;
+    private static final int SETTLE_SECONDS = 25;
     private static final int EXIT_SECONDS = 90;
     private static final int HEAL_SECONDS = 300;
     private static final long CRASH_PPM = 40_000;
@@ -30,21 +34,21 @@ public final class Drill {
     private final World world;
     private final ClusterObserver observer;
     private final Users users;
-    private final StopChecker stops;
+
     private final Console console;
 
-    public Drill(World world, ClusterObserver observer, Users users, StopChecker stops) {
+    public Drill(World world, ClusterObserver observer, Users users) {
         this.world = world;
         this.observer = observer;
         this.users = users;
-        this.stops = stops;
+
         console = new Console(world, observer);
     }
 
     /** @param level that an upgrade must reach first */
-    public void run(SplittableRandom random, int level) throws IOException {
+    public void run(StopChecker stops, SplittableRandom random, int level) throws IOException {
         if (heal(level)) {
-            closeAll(random);
+            closeAll(stops, random);
         }
     }
 
@@ -60,32 +64,56 @@ public final class Drill {
         return true;
     }
 
-    void closeAll(SplittableRandom random) throws IOException {
+    /** Each program gets a last target, prices jump, and all strategies exit. Whatever they have asked for must complete. */
+    void finishPrograms(HarmChecker harm, SplittableRandom random) throws IOException {
+        RiskCommands.resume(world, console, _ -> random.nextInt(4) > 0);
+        for (int id = Programs.FIRST; id < Programs.END; id++) {
+            observer.onAction(
+                    users.programs().decide(id, random.nextInt(world.markets().size()), random));
+        }
+        await(SETTLE_SECONDS, harm::isSettled);
+        users.programs().idle();
+        users.jumpAll(random.nextBoolean() ? CRASH_PPM : -CRASH_PPM);
+        await(SETTLE_SECONDS, harm::isSettled);
+        for (int id = 0; id < Programs.END; id++) {
+            console.send(
+                    ControlStrategy.class,
+                    "strategy=" + id + " action=" + (random.nextInt(4) == 0 ? "FORCE_EXIT" : "GRACEFUL_EXIT"));
+        }
+        await(EXIT_SECONDS, harm::isSettled);
+        stopTrading();
+    }
+
+    void closeAll(StopChecker stops, SplittableRandom random) throws IOException {
         if (random.nextInt(3) == 0) {
             console.send(SetLimit.class, "limit=CLOSE_ON_LOSS value=1");
             console.send(SetLimit.class, "limit=DRAWDOWN_UNITS value=0.05");
             world.pass(VirtualTime.SECOND);
         }
-        settleStops();
+        settleStops(stops);
         for (int shardId = 0; shardId < TradedWorld.SHARDS; shardId++) {
             if (world.market().instrument(shardId) == shardId) {
                 users.gap(shardId, random.nextInt(TradedWorld.isSpot(shardId) ? 4 : 2) == 0 ? CRASH_PPM : -CRASH_PPM);
             }
         }
         world.pass(VirtualTime.SECOND); // until the next mark price
-        settleStops();
+        settleStops(stops);
         if (random.nextInt(3) == 0) {
             console.send(HaltTrading.class, "");
         }
         for (int shardId = 0; shardId < TradedWorld.SHARDS; shardId++) {
-            close(shardId);
+            close(stops, shardId);
         }
+        stopTrading();
+        stops.finish();
+    }
+
+    private void stopTrading() throws IOException {
         console.send(HaltTrading.class, "");
         if (!await(HEAL_SECONDS, this::cancelAll)) {
             observer.onViolation(Checker.SETTLED, world.condition());
         }
         await(EXIT_SECONDS, () -> LedgerComparison.differences(world).isEmpty());
-        stops.finish();
     }
 
     private boolean isHealed() {
@@ -110,14 +138,14 @@ public final class Drill {
                         && (scope.cause() == StateCause.COMMAND || scope.hasEarlierKill()));
     }
 
-    private void settleStops() throws IOException {
+    private void settleStops(StopChecker stops) throws IOException {
         await(EXIT_SECONDS, () -> stops.unsettled(world.venue().openStops()).isEmpty());
         stops.unsettled(world.venue().openStops())
                 .forEach(each -> observer.onViolation(each.checker(), "after healing, " + each.what()));
     }
 
     /** Another close is sent only after a change: other owners may still trade, and a withdrawal is reported late. */
-    private void close(int shardId) throws IOException {
+    private void close(StopChecker stops, int shardId) throws IOException {
         for (int round = 0; round < CLOSE_SECONDS && stops.closableLots(shardId) != 0; round++) {
             final long before = stops.closableLots(shardId);
             final long fills = stops.fills(shardId);

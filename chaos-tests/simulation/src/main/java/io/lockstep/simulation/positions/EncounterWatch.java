@@ -22,6 +22,10 @@ import io.lockstep.codecs.outbox.StrategyChangedDecoder;
 import io.lockstep.codecs.outbox.StrategyState;
 import io.lockstep.codecs.outbox.TradingState;
 import io.lockstep.codecs.outbox.TradingStateChangedDecoder;
+import io.lockstep.simulation.harm.Owner;
+import io.lockstep.simulation.harm.PnlWatch;
+import io.lockstep.simulation.harm.Step;
+import io.lockstep.simulation.harm.VenueFills;
 import io.lockstep.simulation.world.ClusterObserver;
 import io.lockstep.simulation.world.Encounter;
 import io.lockstep.simulation.world.Encounter.Event;
@@ -32,13 +36,22 @@ import io.lockstep.simulation.world.World;
 import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Reports each event to every owner that it concerns, and that had a position before it. */
 record EncounterWatch(World world, ClusterObserver observer, VenueFills fills, PnlWatch pnl) {
+    private static final List<Owner> OWNERS = IntStream.range(0, TradedWorld.SHARDS)
+            .boxed()
+            .flatMap(shardId -> IntStream.concat(
+                            IntStream.range(0, Traders.COUNT), IntStream.of(SyntheticOrder.NO_STRATEGY))
+                    .mapToObj(id -> new Owner(shardId, id)))
+            .toList();
+
     void onStep(Step step) {
         onInput(step);
         step.onOutputs(
@@ -51,7 +64,7 @@ record EncounterWatch(World world, ClusterObserver observer, VenueFills fills, P
                             case DAILY_LOSS, DRAWDOWN -> Event.LOSS_LIMIT;
                             default -> Event.AUTOMATIC_HALT;
                         },
-                        each -> each.isIn(m.scopeKind(), m.scopeId()));
+                        each -> each.isIn(m.scopeKind(), m.scopeId(), world.markets()));
             }
         });
         step.onOutputs(
@@ -68,7 +81,7 @@ record EncounterWatch(World world, ClusterObserver observer, VenueFills fills, P
                                 && world.market().instrument(each.shardId()) == m.instrumentId()));
         step.onOutputs(
                 new LeaseChangedDecoder(),
-                m -> count(Event.LEASE_CHANGE, each -> each.isIn(Scope.ACCOUNT, m.accountId())));
+                m -> count(Event.LEASE_CHANGE, each -> each.isIn(Scope.ACCOUNT, m.accountId(), world.markets())));
         step.onOutputs(new LeaseLeverageDecoder(), m -> count(Event.LEVERAGE_CHANGE, on(m.shardId())));
         step.onOutputs(new LevelChangedDecoder(), _ -> count(Event.LEVEL_RAISE, _ -> true));
     }
@@ -76,7 +89,7 @@ record EncounterWatch(World world, ClusterObserver observer, VenueFills fills, P
     private void onInput(Step step) {
         step.onInput(
                 new HaltEntriesDecoder(),
-                m -> count(Event.HALT_COMMAND, each -> each.isIn(m.scopeKind(), m.scopeId())));
+                m -> count(Event.HALT_COMMAND, each -> each.isIn(m.scopeKind(), m.scopeId(), world.markets())));
         step.onInput(
                 new TradeCloseRequestedDecoder(),
                 m -> count(Event.CLOSE_TRADE, new Owner(m.shardId(), m.strategyId())::equals));
@@ -94,7 +107,7 @@ record EncounterWatch(World world, ClusterObserver observer, VenueFills fills, P
                 new TransferReportDecoder(),
                 m -> count(
                         Event.WITHDRAWAL,
-                        each -> each.isIn(Scope.ACCOUNT, m.accountId())
+                        each -> each.isIn(Scope.ACCOUNT, m.accountId(), world.markets())
                                 && TradedWorld.base(each.shardId()).equals(m.asset())));
         step.onInput(
                 new ScopeRetiredDecoder(),
@@ -117,7 +130,7 @@ record EncounterWatch(World world, ClusterObserver observer, VenueFills fills, P
         if (fills.of(fill).feeAsset().equals(FeeCoin.ASSET)) {
             count(Event.THIRD_ASSET_FEE, isChanged);
         }
-        final long heldUnits = Owner.ALL.stream()
+        final long heldUnits = OWNERS.stream()
                 .filter(on(fill.shardId()))
                 .mapToLong(pnl::unitsBefore)
                 .sum();
@@ -150,7 +163,7 @@ record EncounterWatch(World world, ClusterObserver observer, VenueFills fills, P
 
     private void count(Event event, Predicate<Owner> isConcerned, ToLongFunction<Owner> units) {
         final long stepUnits = world.settings().rules().stepLots() * TradedWorld.UNITS_PER_LOT;
-        Owner.ALL.stream()
+        OWNERS.stream()
                 .filter(each -> Math.abs(units.applyAsLong(each)) >= stepUnits && isConcerned.test(each))
                 .forEach(each -> observer.onEncounter(new Encounter(event, kind(each.strategyId()))));
     }

@@ -6,7 +6,9 @@ import io.lockstep.commands.CancelOrder;
 import io.lockstep.commands.CloseTrade;
 import io.lockstep.commands.PlaceOrder;
 import io.lockstep.commands.SetStop;
+import io.lockstep.simulation.harm.Owner;
 import io.lockstep.simulation.stops.UserView;
+import io.lockstep.simulation.world.TradedMarket;
 import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.simulation.world.World;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
@@ -23,7 +25,7 @@ record ManualOrders(World world, Console console, int shardId, SplittableRandom 
 
     /** More than the operator's position, so that the rest are the wallet's own coins or those of strategies. */
     void sellCoins() {
-        if (TradedWorld.isSpot(shardId)) {
+        if (traded().isSpot()) {
             place(-1, inSteps(Math.max(0, held(SyntheticOrder.NO_STRATEGY))) + lots(), entryPrice(-1));
         }
     }
@@ -80,17 +82,20 @@ record ManualOrders(World world, Console console, int shardId, SplittableRandom 
     }
 
     void closeTrade() {
-        final List<String> parts =
-                List.of("", " quantity=50%", " quantity=33%", " quantity=" + TradedWorld.quantity(lots()));
+        final List<String> parts = List.of(
+                "",
+                " quantity=50%",
+                world.settings().rules().hasPrograms() ? " quantity=99%" : " quantity=33%",
+                " quantity=" + traded().quantity(lots()));
         console.send(CloseTrade.class, trade(holder()) + parts.get(random.nextInt(parts.size())) + oneIn(4, " force"));
     }
 
     void assign() {
-        final int receiver = random.nextInt(4) == 0 ? SyntheticOrder.NO_STRATEGY : random.nextInt(Traders.COUNT);
+        final int receiver = random.nextInt(4) == 0 ? SyntheticOrder.NO_STRATEGY : Traders.any(world, random);
         console.send(
                 AssignPosition.class,
                 "shard=" + shardId + " from=" + name(holder()) + " to=" + name(receiver)
-                        + oneIn(3, " quantity=" + TradedWorld.quantity(lots())));
+                        + oneIn(3, " quantity=" + traded().quantity(lots())));
     }
 
     void cancel() {
@@ -104,7 +109,7 @@ record ManualOrders(World world, Console console, int shardId, SplittableRandom 
                         "order=" + order.orderId()
                                 + (order.terms().type().isStop() && random.nextBoolean()
                                         ? " trigger=" + away(order.side().sign())
-                                        : " quantity=" + TradedWorld.quantity(lots()))));
+                                        : " quantity=" + traded().quantity(lots()))));
     }
 
     private Optional<SyntheticOrder> anyOrder() {
@@ -124,12 +129,12 @@ record ManualOrders(World world, Console console, int shardId, SplittableRandom 
     private void place(int side, long lots, String options) {
         console.send(
                 PlaceOrder.class,
-                "shard=" + shardId + " side=" + (side > 0 ? "BUY" : "SELL") + " quantity=" + TradedWorld.quantity(lots)
+                "shard=" + shardId + " side=" + (side > 0 ? "BUY" : "SELL") + " quantity=" + traded().quantity(lots)
                         + options);
     }
 
     private int entrySide() {
-        return random.nextBoolean() || TradedWorld.isSpot(shardId) ? 1 : -1;
+        return random.nextBoolean() || traded().isSpot() ? 1 : -1;
     }
 
     private int exitSide() {
@@ -144,20 +149,22 @@ record ManualOrders(World world, Console console, int shardId, SplittableRandom 
     }
 
     private String trigger() {
-        return oneIn(
-                3, random.nextInt(TradedWorld.isSpot(shardId) ? 30 : 3) == 0 ? " triggerBy=MARK" : " triggerBy=QUOTE");
+        return oneIn(3, random.nextInt(traded().isSpot() ? 30 : 3) == 0 ? " triggerBy=MARK" : " triggerBy=QUOTE");
     }
 
     /** Sometimes just above the venue's minimum value. */
     long lots() {
-        final long minimum = TradedWorld.MIN_NOTIONAL_UNITS / TradedWorld.valueUnits(bid(), 1)
-                + world.settings().rules().stepLots();
+        final long minimum = traded().minNotionalUnits() / traded().valueUnits(bid(), 1) + traded().stepLots();
         final long usual = random.nextLong(50, 400);
         return inSteps(random.nextInt(8) == 0 ? minimum : usual);
     }
 
     private long inSteps(long lots) {
-        return lots - lots % world.settings().rules().stepLots();
+        return traded().inSteps(lots);
+    }
+
+    private TradedMarket traded() {
+        return world.markets().get(shardId);
     }
 
     private String limitOf(int side, long stopTicks) {

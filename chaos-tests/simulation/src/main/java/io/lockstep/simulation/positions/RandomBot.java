@@ -4,6 +4,7 @@ import io.lockstep.codecs.log.BotClaimEncoder;
 import io.lockstep.codecs.log.BotDecisionEncoder;
 import io.lockstep.codecs.log.DecisionEnd;
 import io.lockstep.codecs.log.IntentKind;
+import io.lockstep.simulation.harm.Owner;
 import io.lockstep.simulation.world.SimulatedStrategies;
 import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.simulation.world.UnsequencedClient;

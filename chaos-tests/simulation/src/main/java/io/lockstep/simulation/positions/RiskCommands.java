@@ -6,7 +6,6 @@ import io.lockstep.commands.HaltEntries;
 import io.lockstep.commands.SetLeverage;
 import io.lockstep.commands.SetLimit;
 import io.lockstep.commands.SetTradingState;
-import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.simulation.world.World;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.risk.RiskScope;
@@ -21,8 +20,12 @@ import java.util.stream.Stream;
 
 /** The operator's commands on a scope: the whole cell, a strategy, or a shard or its account. */
 record RiskCommands(World world, Console console, int shardId, SplittableRandom random) {
-    private static final List<RiskLimit> LIMITS = Stream.of(RiskLimit.values())
+    private static final List<RiskLimit> ALL_LIMITS = Stream.of(RiskLimit.values())
             .filter(each -> each != RiskLimit.NULL_VAL && each != RiskLimit.SBE_UNKNOWN)
+            .toList();
+
+    /** For worlds without programs. */
+    private static final List<RiskLimit> LIMITS = ALL_LIMITS.stream()
             .filter(each -> each != RiskLimit.MAX_LEVERAGE) // month worlds set it
             .filter(each -> each != RiskLimit.RESTING_ENTRIES) // the seed sets it
             // A world always has an approver, and ends before midnight.
@@ -42,12 +45,32 @@ record RiskCommands(World world, Console console, int shardId, SplittableRandom 
     }
 
     void limit() {
-        final RiskLimit limit = LIMITS.get(random.nextInt(LIMITS.size()));
+        final List<RiskLimit> limits = world.settings().rules().hasPrograms() ? ALL_LIMITS : LIMITS;
+        final RiskLimit limit = limits.get(random.nextInt(limits.size()));
         console.send(
                 SetLimit.class,
                 "limit=" + limit
                         + (random.nextInt(8) == 0 ? " remove" : " value=" + new RandomLimits(random).text(limit))
                         + scope());
+    }
+
+    /** A limit on exposure or loss of about the size of a program's trades, so that some of them reach it. */
+    void bindingLimit() {
+        final String scope = random.nextBoolean() ? "" : scope();
+        if (random.nextBoolean()) {
+            final List<String> limits =
+                    List.of("GROSS_EXPOSURE_UNITS", "GROSS_EXPOSURE_UNITS", "NET_EXPOSURE_UNITS", "FUNDS_UNITS");
+            console.send(
+                    SetLimit.class,
+                    "limit=" + limits.get(random.nextInt(limits.size())) + " value="
+                            + (random.nextInt(50, 100) << random.nextInt(7)) + scope);
+            return;
+        }
+        console.send(SetLimit.class, "limit=CLOSE_ON_LOSS value=" + random.nextInt(2) + scope);
+        console.send(
+                SetLimit.class,
+                "limit=" + (random.nextBoolean() ? "DAILY_LOSS_UNITS" : "DRAWDOWN_UNITS") + " value="
+                        + (2 << random.nextInt(6)) + scope);
     }
 
     /** So low that the next fees or gap breach it. */
@@ -66,7 +89,7 @@ record RiskCommands(World world, Console console, int shardId, SplittableRandom 
                 SetLimit.class,
                 "limit=" + (random.nextBoolean() ? "DAILY_LOSS_UNITS" : "DRAWDOWN_UNITS") + " value="
                         + BigDecimal.valueOf(1L << random.nextInt(9), 2) + " strategy="
-                        + random.nextInt(Traders.COUNT));
+                        + Traders.any(world, random));
     }
 
     /** No position reaches it, but each entry needs a valuation. */
@@ -102,8 +125,8 @@ record RiskCommands(World world, Console console, int shardId, SplittableRandom 
 
     private String scope() {
         return switch (random.nextInt(4)) {
-            case 0 -> " account=" + TradedWorld.account(shardId);
-            case 1 -> " strategy=" + random.nextInt(Traders.COUNT);
+            case 0 -> " account=" + world.markets().get(shardId).accountId();
+            case 1 -> " strategy=" + Traders.any(world, random);
             case 2 -> " shard=" + shardId;
             default -> "";
         };

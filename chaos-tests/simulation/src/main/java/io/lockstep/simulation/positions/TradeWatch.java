@@ -1,5 +1,6 @@
 package io.lockstep.simulation.positions;
 
+import io.lockstep.simulation.harm.Owner;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.ClusterObserver;
 import io.lockstep.simulation.world.SimulatedStrategies;

@@ -6,10 +6,12 @@ import io.lockstep.codecs.log.StrategyAction;
 import io.lockstep.codecs.log.StrategyCommandEncoder;
 import io.lockstep.codecs.log.StrategyDefinedEncoder;
 import io.lockstep.codecs.log.StrategyParameterSetEncoder;
+import io.lockstep.simulation.programs.Programs;
 import io.lockstep.simulation.world.SimulatedStrategies;
 import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.simulation.world.Voice;
+import io.lockstep.simulation.world.World;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.hook.HookStrategy;
 import java.util.List;
@@ -159,5 +161,12 @@ final class Traders {
                 .strategyId(id)
                 .parameter(parameter)
                 .value(value));
+    }
+
+    /** In a world with programs, mostly one of those. */
+    static int any(World world, SplittableRandom random) {
+        return world.settings().rules().hasPrograms() && random.nextInt(6) > 0
+                ? random.nextInt(Programs.FIRST, Programs.END)
+                : random.nextInt(COUNT);
     }
 }

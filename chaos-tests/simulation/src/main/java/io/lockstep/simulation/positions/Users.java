@@ -2,21 +2,27 @@ package io.lockstep.simulation.positions;
 
 import io.lockstep.commands.ClosePosition;
 import io.lockstep.commands.ControlStrategy;
+import io.lockstep.simulation.programs.Programs;
 import io.lockstep.simulation.stops.Setup;
 import io.lockstep.simulation.stops.StopChecker;
 import io.lockstep.simulation.world.ClusterObserver;
+import io.lockstep.simulation.world.ModelledVenue;
 import io.lockstep.simulation.world.OutsideAccess;
+import io.lockstep.simulation.world.TradedMarket;
 import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.simulation.world.World;
 import io.lockstep.statemachine.engine.Behaviour;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
 
 /** Performs a script of actions: those of the operator, the bot, the webhook's sender, the account's owner and the market. */
 public final class Users {
     private static final long GAP_PPM = 6_000;
+    private static final long JOINT_JUMP_PPM = 40_000;
     private static final int SQUEEZED_SHARD = 2;
     private static final List<String> CONTROLS =
             List.of("START", "STOP", "PAUSE", "RESUME", "GRACEFUL_EXIT", "FORCE_EXIT");
@@ -29,6 +35,10 @@ public final class Users {
     private final RandomBot bot;
     private final RandomSignals hook;
     private final OutsideAccess outside;
+    private final ExchangeFaults exchanges;
+    private final @Nullable Programs programs;
+    private @Nullable Runnable killFileEnd;
+    private boolean isRestoreDue;
     private long elapsedNs;
     private int next;
     private boolean failsOverAtCancel;
@@ -51,6 +61,8 @@ public final class Users {
         bot = new RandomBot(world);
         hook = new RandomSignals(world);
         outside = new OutsideAccess(world);
+        exchanges = new ExchangeFaults(world, observer);
+        programs = world.settings().rules().hasPrograms() ? new Programs(world, busyShard) : null;
     }
 
     /** What the checker needs to know about a world with these users. */
@@ -68,16 +80,43 @@ public final class Users {
         console.setInitialLimits();
         world.market().publishTrades();
         traders.define(random);
+        if (programs != null) {
+            programs.start();
+            programs.describe().forEach(observer::onNote);
+        }
         world.pass(VirtualTime.SECOND);
     }
 
     /** To be called once for each tick. */
     public void poll() throws IOException {
-        bot.poll();
+        pollClients();
+        exchanges.poll();
         elapsedNs += world.settings().tickNs();
         while (next < script.size() && script.get(next).atMs() * VirtualTime.MS <= elapsedNs) {
             perform(script.get(next++));
         }
+    }
+
+    void pollClients() {
+        bot.poll();
+        if (programs != null) {
+            programs.poll();
+        }
+    }
+
+    /** Returns whether the log is to be restored from a backup since the last call. */
+    boolean takeRestore() {
+        final boolean isDue = isRestoreDue;
+        isRestoreDue = false;
+        return isDue;
+    }
+
+    void endExchangeFaults() {
+        exchanges.endAll();
+    }
+
+    Programs programs() {
+        return Objects.requireNonNull(programs);
     }
 
     /** A backstop is replaced within milliseconds, so random faults would rarely interrupt that. */
@@ -87,6 +126,7 @@ public final class Users {
         if (failsOverAtCancel && world.isCalm()) {
             failsOverAtCancel = false;
             observer.onAction("gateway 1 is killed while it cancels a backstop");
+            world.troubles().strikeAll();
             world.killGateway(0);
         }
     }
@@ -105,13 +145,17 @@ public final class Users {
     /** No strategy makes another decision, and no kill file remains. */
     public void finish() throws IOException {
         traders.idle();
-        outside.setKillFiles(false);
+        if (programs != null) {
+            programs.idle();
+        }
+        setKillFiles(false);
     }
 
     private void perform(Action action) throws IOException {
         final SplittableRandom random = new SplittableRandom(action.seed());
         final int shardId = action.shardId();
         final ManualOrders orders = new ManualOrders(world, console, shardId, random);
+        final int firstShardId = shardId % TradedWorld.SHARDS; // the scripted owners trade only the first markets
         final RiskCommands risk = new RiskCommands(world, console, shardId, random);
         switch (action.kind()) {
             case MARKET_ORDER -> orders.market();
@@ -137,21 +181,19 @@ public final class Users {
             case ADMINISTRATION -> run("an administrative input", new RandomCommands(world, traders, random)::act);
             case START_TICK_STRATEGY -> control(oneOf(Traders.TICK_STRATEGIES, random), "START");
             case START_PORTFOLIO -> control(oneOf(Traders.PORTFOLIOS, random), "START");
-            case CONTROL_STRATEGY -> control(random.nextInt(Traders.COUNT), oneOf(CONTROLS, random));
+            case CONTROL_STRATEGY -> control(Traders.any(world, random), oneOf(CONTROLS, random));
             case QUARANTINE -> quarantine(random.nextInt(Traders.COUNT));
-            case BOT_DECISION -> observer.onAction(bot.act(shardId, false, random));
-            case BOT_NEAR_LIMIT -> observer.onAction(bot.act(shardId, true, random));
-            case SIGNAL -> observer.onAction(hook.send(shardId, random));
+            case BOT_DECISION -> observer.onAction(bot.act(firstShardId, false, random));
+            case BOT_NEAR_LIMIT -> observer.onAction(bot.act(firstShardId, true, random));
+            case SIGNAL -> observer.onAction(hook.send(firstShardId, random));
             case CREATE_KILL_FILE -> setKillFiles(true);
             case DELETE_KILL_FILE -> setKillFiles(false);
             case OUTSIDE_TRADE -> tradeOutside(shardId, (random.nextInt(3) == 0 ? 1 : -1) * orders.lots());
             case OUTSIDE_CANCEL -> run("outside: cancel all on shard " + shardId, () -> outside.cancelAll(shardId));
             case WITHDRAWAL -> withdraw(shardId, orders.lots());
             case LIQUIDATION ->
-                run(
-                        "the venue liquidates shorts",
-                        () -> world.venue()
-                                .squeeze(SQUEEZED_SHARD, world.market().bidTicks(SQUEEZED_SHARD)));
+                squeeze(world.markets()
+                        .get(programs == null || world.markets().get(shardId).isSpot() ? SQUEEZED_SHARD : shardId));
             case GAP -> gap(shardId, random.nextLong(-GAP_PPM, GAP_PPM));
             case PAIR_LIST -> observer.onAction(traders.selectPairs(shardId, random));
             case FAILOVER_AT_CANCEL -> failsOverAtCancel = true;
@@ -186,7 +228,40 @@ public final class Users {
             case SHUTDOWN -> isShutdownDue = true;
             case SHUTDOWN_AT_CANCEL -> shutsDownAtCancel = true;
             case PROBE_ENTRY -> probesEntry = true;
-            default -> throw new IllegalArgumentException("no user performs " + action.kind());
+            default -> performWithPrograms(action, risk, random);
+        }
+    }
+
+    private void performWithPrograms(Action action, RiskCommands risk, SplittableRandom random) {
+        final TradedMarket market = world.markets().get(action.shardId());
+        final int program = random.nextInt(Programs.FIRST, Programs.END);
+        switch (action.kind()) {
+            case DECISION -> observer.onAction(programs().decide(program, market.id(), random));
+            case REDEFINE -> observer.onAction(programs().redefine(program, market.id(), random));
+            case BINDING_LIMIT -> risk.bindingLimit();
+            case JOINT_JUMP -> jumpAll(random.nextLong(-JOINT_JUMP_PPM, JOINT_JUMP_PPM));
+            case DELEVERAGING -> deleverage(market, random.nextBoolean() ? 1_000_000 : 400_000);
+            case RESTORE -> isRestoreDue = true;
+            default -> exchanges.strike(action.kind(), market, random);
+        }
+    }
+
+    void jumpAll(long ppm) {
+        run("all prices jump by " + ppm + " ppm", () -> world.market().jumpAll(ppm));
+    }
+
+    private void squeeze(TradedMarket market) {
+        run(
+                "the venue liquidates shorts",
+                () -> world.venue(market).squeeze(market, world.market().bidTicks(market.id())));
+    }
+
+    private void deleverage(TradedMarket market, long ppm) {
+        final ModelledVenue venue = world.venue(market);
+        if (!market.isSpot()) {
+            run(
+                    "the venue deleverages shard " + market.id(),
+                    () -> venue.exchange().margins().liquidation().deleverage(venue.listing(market), ppm));
         }
     }
 
@@ -210,12 +285,20 @@ public final class Users {
 
     private void quarantine(int strategyId) {
         observer.onAction("quarantine strategy " + strategyId);
+        world.troubles().strikeAll();
         world.cluster().agreed().quarantines().addAtNextEntry(strategyId);
     }
 
     private void setKillFiles(boolean exist) throws IOException {
+        if (exist == (killFileEnd != null)) {
+            return;
+        }
         observer.onAction((exist ? "create" : "delete") + " the kill files");
         outside.setKillFiles(exist);
+        if (killFileEnd != null) {
+            killFileEnd.run();
+        }
+        killFileEnd = exist ? world.troubles().begin(world.markets().all()) : null;
     }
 
     private void tradeOutside(int shardId, long lots) {

@@ -104,7 +104,7 @@ public final class RecoverySimulation implements ClusterObserver {
             }
             trade(3 * SECOND, () -> false);
             restoreWithBackstops();
-            new Drill(world, recovered, users, stops).run(random.split(), Levels.NEWEST);
+            new Drill(world, recovered, users).run(stops, random.split(), Levels.NEWEST);
             LedgerComparison.differences(world).forEach(each -> onViolation(Checker.RECOVERED, each));
             reader.finish();
             sends.check(VenueLedgerFile.read(directory.resolve(VenueLedger.FILE_NAME)), this::onViolation);

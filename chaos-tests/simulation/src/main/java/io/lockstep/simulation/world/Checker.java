@@ -73,6 +73,14 @@ public enum Checker {
     LIMITED,
     /** A strategy whose headline is "can trade" can enter, at the leverage that it has requested. */
     ENTERED,
+    /** No hedged position stays one-sided without an alert, and the cell trades no leg alone while the other is down. */
+    HEDGED,
+    /** A hedged position leaves before its account is liquidated. */
+    GUARDED,
+    /** Turnover is bounded by what the owner asked for. */
+    BOUNDED,
+    /** An alert names a true cause. */
+    ALERTED,
     /** The engine's own invariants hold after every input. */
     INVARIANT,
     /** Nothing throws. */

@@ -6,7 +6,6 @@ import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.FeedStatusEncoder;
 import io.lockstep.codecs.log.InstrumentDefinedEncoder;
 import io.lockstep.codecs.log.InstrumentKind;
-import io.lockstep.codecs.venue.Exchange;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FeedTerms;
 import io.lockstep.gatewayingress.feed.MarketData;
@@ -15,17 +14,17 @@ import io.lockstep.gatewayingress.feed.MarketData;
 public final class FeeCoin {
     public static final String ASSET = "BNB";
     public static final long PRICE_USDT = 500;
-    static final int INSTRUMENT = TradedWorld.SHARDS;
+
     static final long WALLET_UNITS = 100_000_000;
     private static final long TICKS = 100 * PRICE_USDT;
     private static final long LOTS = 1_000_000;
 
     private FeeCoin() {}
 
-    static FeedInstrument listed(Exchange exchange) {
+    static FeedInstrument listed(Markets markets) {
         return new FeedInstrument(
-                INSTRUMENT,
-                exchange.spot(),
+                markets.size(),
+                markets.accounts().getFirst(),
                 InstrumentKind.SPOT,
                 ASSET + "USDT",
                 ASSET,
@@ -40,17 +39,17 @@ public final class FeeCoin {
                 FeedTerms.spot("USDT"));
     }
 
-    static void list(Exchange exchange, Voice feed) {
-        feed.say(PlainInstrument.encode(feed.begin(new InstrumentDefinedEncoder()), INSTRUMENT, ASSET, LOTS)
-                .venue(exchange.spot()));
+    static void list(Markets markets, Voice feed) {
+        feed.say(PlainInstrument.encode(feed.begin(new InstrumentDefinedEncoder()), markets.size(), ASSET, LOTS)
+                .venue(markets.accounts().getFirst()));
     }
 
-    static void quote(long nowNs, MarketData venue, Voice feed) {
-        venue.feedState(INSTRUMENT, FeedState.SYNCED);
-        venue.bestQuote(nowNs, INSTRUMENT, nowNs, TICKS - 1, LOTS, TICKS + 1, LOTS);
-        feed.say(feed.begin(new FeedStatusEncoder()).instrumentId(INSTRUMENT).state(FeedState.SYNCED));
+    static void quote(int instrumentId, long nowNs, MarketData venue, Voice feed) {
+        venue.feedState(instrumentId, FeedState.SYNCED);
+        venue.bestQuote(nowNs, instrumentId, nowNs, TICKS - 1, LOTS, TICKS + 1, LOTS);
+        feed.say(feed.begin(new FeedStatusEncoder()).instrumentId(instrumentId).state(FeedState.SYNCED));
         feed.say(feed.begin(new BestQuoteEncoder())
-                .instrumentId(INSTRUMENT)
+                .instrumentId(instrumentId)
                 .receiveTimeNs(nowNs)
                 .venueSequence(nowNs)
                 .bidTicks(TICKS - 1)

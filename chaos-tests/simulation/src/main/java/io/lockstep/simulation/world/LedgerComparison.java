@@ -1,7 +1,6 @@
 package io.lockstep.simulation.world;
 
 import io.lockstep.codecs.ClientOrderId;
-import io.lockstep.codecs.log.Venue;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.ledger.LedgerKind;
@@ -14,18 +13,18 @@ import io.lockstep.venue.exchange.order.PositionSide;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The venue's books beside the engine's: wallets, positions and fees, where every order has ended. */
 public final class LedgerComparison {
     private final EngineState engine;
-    private final ModelledVenue venue;
+    private final World world;
     private final long openingCoinUnits;
     private final List<String> differences = new ArrayList<>();
 
     private LedgerComparison(World world) {
         engine = world.engine();
-        venue = world.venue();
+        this.world = world;
         openingCoinUnits = world.settings().hasPositions()
                 ? world.settings().rules().walletLots() * TradedWorld.UNITS_PER_LOT
                 : ModelledVenue.START_UNITS;
@@ -44,30 +43,28 @@ public final class LedgerComparison {
     private static List<String> differences(World world, boolean hasPositions) {
         final LedgerComparison comparison = new LedgerComparison(world);
         comparison.compareWallets();
-        IntStream.range(0, TradedWorld.SHARDS)
-                .filter(id -> !hasPositions || !TradedWorld.isSpot(id))
+        world.markets().all().stream()
+                .filter(each -> !hasPositions || !each.isSpot())
                 .forEach(comparison::compareShard);
         return comparison.differences;
     }
 
-    private Venue market(int accountId) {
-        return venue.exchange()
-                .listings()
-                .all()
-                .get(accountId * TradedWorld.BASES.size())
-                .rules()
-                .venue();
-    }
-
     private PaperAccount account(int id) {
-        return venue.exchange().account(TradedWorld.apiKey(market(id)));
+        final TradedMarket any = world.markets().ofAccount(id).getFirst();
+        return world.venue(any).account(any);
     }
 
     private void compareWallets() {
-        for (int id = 0; id < TradedWorld.ACCOUNTS; id++) {
+        for (int id = 0; id < world.markets().accounts().size(); id++) {
             final PaperAccount account = account(id);
-            final Market market = Objects.requireNonNull(Market.of(market(id)));
-            final List<String> assets = market == Market.SPOT ? List.of("BTC", "ETH", "USDT") : List.of("USDT");
+            final Market market =
+                    Objects.requireNonNull(Market.of(world.markets().accounts().get(id)));
+            final List<String> assets = Stream.concat(
+                            world.markets().ofAccount(id).stream()
+                                    .filter(TradedMarket::isSpot)
+                                    .map(TradedMarket::coin),
+                            Stream.of("USDT"))
+                    .toList();
             for (final String asset : assets) {
                 final long atVenue = account.balance(market, asset);
                 final long wallet = balanceUnits(LedgerKind.WALLET, id, asset);
@@ -99,9 +96,9 @@ public final class LedgerComparison {
                         .flatMap(holding -> holding.positions().stream())
                         .mapToLong(Position::costUnits)
                         .sum()
-                - IntStream.range(0, TradedWorld.SHARDS)
-                        .filter(id -> TradedWorld.account(id) == accountId)
-                        .mapToLong(id -> engine.shards().get(id).position().costUnits())
+                - world.markets().ofAccount(accountId).stream()
+                        .mapToLong(each ->
+                                engine.shards().get(each.id()).position().costUnits())
                         .sum();
     }
 
@@ -117,14 +114,14 @@ public final class LedgerComparison {
         return engine.ledger().balanceUnits(kind, accountId, engine.assets().idOf(asset));
     }
 
-    private void compareShard(int id) {
-        final PaperAccount account = account(TradedWorld.account(id));
-        final Shard shard = Objects.requireNonNull(engine.shards().find(id));
-        final Holding holding = account.holdingOf(
-                venue.exchange().listings().all().get(shard.instrument().instrumentId()));
+    private void compareShard(TradedMarket traded) {
+        final PaperAccount account = account(traded.accountId());
+        final Shard shard = Objects.requireNonNull(engine.shards().find(traded.id()));
+        final Holding holding = account.holdingOf(world.venue(traded)
+                .listing(world.markets().get(shard.instrument().instrumentId())));
         final PositionSide side =
                 PositionSide.valueOf(shard.positionSide().name().replace("NET", "BOTH"));
-        final String name = market(TradedWorld.account(id)) + " " + TradedWorld.symbol(id);
+        final String name = traded.venue() + " " + traded.baseAsset() + "USDT";
         final long ownCoinsLots = soldCapitalUnits(shard) / TradedWorld.UNITS_PER_LOT;
         compare(
                 name + " position in lots",
@@ -147,9 +144,9 @@ public final class LedgerComparison {
 
     /** The coins of the opening balance that were sold without opening a short. */
     private long soldCapitalUnits(Shard shard) {
-        final int id = shard.shardId();
-        return TradedWorld.isSpot(id) && shard.accounts().isHeldKnown()
-                ? openingCoinUnits + balanceUnits(LedgerKind.CAPITAL, TradedWorld.account(id), TradedWorld.base(id))
+        final TradedMarket traded = world.markets().get(shard.shardId());
+        return traded.isSpot() && shard.accounts().isHeldKnown()
+                ? openingCoinUnits + balanceUnits(LedgerKind.CAPITAL, traded.accountId(), traded.coin())
                 : 0;
     }
 

@@ -69,13 +69,15 @@ public final class ModelledGateway implements ClusterLink.Listener {
         }
     }
 
+    /** The way to an account's exchange. */
+    public record Route(Venue market, VenueHandlers handlers, Node node) {}
+
     /** What it finds around it. */
     public record Surroundings(
             VirtualTime time,
             Network network,
             FailPoints points,
-            VenueHandlers venue,
-            List<Venue> accounts,
+            List<Route> accounts,
             boolean reportsFunds,
             IntFunction<Election> elections) {}
 
@@ -119,7 +121,7 @@ public final class ModelledGateway implements ClusterLink.Listener {
         final AssetRiskGate gate = new AssetRiskGate(
                 new KillFiles(place.directory.resolve("kill"), account, place.killFiles::contains), NO_LIMITS);
         final io.lockstep.codecs.outbox.Venue market = io.lockstep.codecs.outbox.Venue.valueOf(
-                around.accounts.get(account).name());
+                around.accounts.get(account).market().name());
         final AccountGateway gateway = new AccountGateway(
                 account,
                 place.id,
@@ -132,7 +134,7 @@ public final class ModelledGateway implements ClusterLink.Listener {
                         .openSession(
                                 new SessionSettings(market, CELL, ANSWER_TIMEOUT_NS, CLOCK_DIFFERENCE_NS, false, false),
                                 VenueKey.unsigned(TradedWorld.apiKey(market)),
-                                session -> wire(session, random),
+                                session -> wire(around.accounts.get(account), session, random),
                                 WireJournal.NONE,
                                 listener));
         if (around.reportsFunds) {
@@ -145,9 +147,17 @@ public final class ModelledGateway implements ClusterLink.Listener {
                 gateway);
     }
 
-    private ModelledWire wire(VenueWire.Listener session, SplittableRandom random) {
+    private ModelledWire wire(Route route, VenueWire.Listener session, SplittableRandom random) {
         final ModelledWire wire = new ModelledWire(
-                around.venue, around.network, place.node, around.time, place.clockNs, random, around.points, session);
+                route.handlers,
+                route.node,
+                around.network,
+                place.node,
+                around.time,
+                place.clockNs,
+                random,
+                around.points,
+                session);
         wires.add(wire);
         return wire;
     }

@@ -1,5 +1,6 @@
 package io.lockstep.simulation.world;
 
+import io.lockstep.simulation.programs.Journal;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.wire.CorruptSnapshotException;
@@ -274,6 +275,7 @@ final class ModelledMember implements OutputSink {
             final LogEntry entry = disk.entry(of.applied);
             of.applied++;
             applying = entry;
+            Journal.clear();
             apply(of, entry);
             applying = null;
             if (of.host.state().levels().current() > newestLevel) {

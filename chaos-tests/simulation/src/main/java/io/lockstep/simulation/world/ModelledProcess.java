@@ -154,7 +154,6 @@ final class ModelledProcess {
                         around.time(),
                         around.network(),
                         around.points(),
-                        around.venue(),
                         around.accounts(),
                         around.reportsFunds(),
                         account -> zooKeeper.election(node(), account, isPreferred)),

@@ -8,6 +8,7 @@ import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.net.Mailbox;
 import io.lockstep.venue.FrontEnd;
 import io.lockstep.venue.exchange.PaperVenue;
+import io.lockstep.venue.exchange.account.PaperAccount;
 import io.lockstep.venue.exchange.account.PaperOrder;
 import io.lockstep.venue.exchange.common.Refusal;
 import io.lockstep.venue.exchange.ledger.Fact;
@@ -24,7 +25,9 @@ import io.lockstep.venue.server.ServerSettings;
 import io.lockstep.venue.server.VenueHandlers;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -83,30 +86,58 @@ public final class ModelledVenue implements AutoCloseable {
                                 .open(venue, settings, () -> {})));
     }
 
-    /** Where the {@link TradedWorld} trades. */
-    static PaperVenue traded(VirtualTime time, long seed, Path directory, WorldSettings world) throws IOException {
+    /** One of a world's exchanges. The ledgers lie where the paper venue's process puts them. */
+    static ModelledVenue open(VirtualTime time, long seed, Path directory, WorldSettings world, int exchangeIndex)
+            throws IOException {
         final VenueRules rules = world.rules();
+        final Markets markets = world.markets();
+        final Exchange exchange = markets.exchanges().get(exchangeIndex);
         final long coinUnits = rules.walletLots() * TradedWorld.UNITS_PER_LOT;
-        final List<FeedInstrument> listed =
-                TradedWorld.listed(world.exchange(), world.hasPositions(), rules.stepLots());
+        final List<FeedInstrument> listed = new ArrayList<>(markets.ofExchange(exchangeIndex).stream()
+                .map(TradedMarket::listed)
+                .toList());
         final Map<String, Long> wallet = new TreeMap<>(
                 world.hasPositions()
                         ? Map.of("USDT", SMALL_WALLET_UNITS, "BTC", coinUnits, "ETH", coinUnits)
                         : Map.of("USDT", START_UNITS, "BTC", START_UNITS, "ETH", START_UNITS));
-        if (rules.hasFeeCoin()) {
-            listed.add(FeeCoin.listed(world.exchange()));
+        if (rules.hasFeeCoin() && exchangeIndex == 0) {
+            listed.add(FeeCoin.listed(markets));
             wallet.put(FeeCoin.ASSET, FeeCoin.WALLET_UNITS);
         }
-        return PaperVenue.open(
+        final Path home = exchangeIndex == 0 ? directory : Files.createDirectories(directory.resolve(exchange.name()));
+        final PaperVenue paper = PaperVenue.open(
                 time.nowNs(),
                 time.nowNs(),
                 new Listings(listed),
                 new Fees(1_000, 1_000, 200, 500, rules.isBuyFeeInBase()),
                 new Latency(
                         new Latency.Bounds(VirtualTime.MS, 2 * VirtualTime.MS, VirtualTime.MS, 2 * VirtualTime.MS),
-                        seed),
+                        seed + exchangeIndex),
                 wallet,
-                directory.resolve(VenueLedger.FILE_NAME));
+                home.resolve(VenueLedger.FILE_NAME));
+        final ModelledVenue venue = new ModelledVenue(
+                time, seed + exchangeIndex, paper, world.weightPerMinute(), world.ordersPerTenSeconds());
+        venue.serve(exchange, rules.harness());
+        if (world.hasPositions()) {
+            paper.checkFunds();
+        }
+        if (world.isUpgradable()) {
+            paper.orders().keepPnlExact();
+        }
+        return venue;
+    }
+
+    public Listing listing(TradedMarket market) {
+        return Objects.requireNonNull(
+                venue.listings().find(market.isSpot() ? Market.SPOT : Market.USDM, market.baseAsset() + "USDT"));
+    }
+
+    public PaperAccount account(TradedMarket market) {
+        return venue.account(TradedWorld.apiKey(market.venue()));
+    }
+
+    public void setMaintenance(boolean isOn) {
+        handlers.setMaintenance(isOn);
     }
 
     /** From here on it misbehaves in every way, or in none. */
@@ -121,15 +152,15 @@ public final class ModelledVenue implements AutoCloseable {
     }
 
     /** A spike of one mark price liquidates the account if it is short there. Its owner then pays in new margin. */
-    public void squeeze(int shardId, long priceTicks) {
-        final Listing listing = Objects.requireNonNull(venue.listings().find(Market.USDM, TradedWorld.symbol(shardId)));
+    public void squeeze(TradedMarket market, long priceTicks) {
+        final Listing listing = listing(market);
         venue.backtestControls().revalue(listing, SPIKE_FACTOR * priceTicks);
         venue.backtestControls().checkMargins(listing);
         venue.backtestControls().revalue(listing, priceTicks);
-        final String apiKey = TradedWorld.apiKey(TradedWorld.markets(served).get(TradedWorld.account(shardId)));
+
         venue.accounts()
                 .transfers()
-                .transfer(apiKey, Market.USDM, "USDT", BigDecimal.valueOf(SMALL_WALLET_UNITS, 8), true);
+                .transfer(account(market).name(), Market.USDM, "USDT", BigDecimal.valueOf(SMALL_WALLET_UNITS, 8), true);
     }
 
     /** The client order ids of the stops that wait at the venue, in Lockstep's spelling. */
@@ -171,5 +202,16 @@ public final class ModelledVenue implements AutoCloseable {
     @Override
     public void close() throws IOException {
         venue.close();
+    }
+
+    /** The USDT that the account of a market could withdraw. */
+    public long freeUnits(TradedMarket market) {
+        final PaperAccount account = account(market);
+        return market.isSpot()
+                ? account.balance(Market.SPOT, "USDT") - account.lockedUnits("USDT")
+                : Math.clamp(
+                        account.balance(Market.USDM, "USDT"),
+                        0,
+                        venue.margins().margin(account, "USDT").availableUnits());
     }
 }

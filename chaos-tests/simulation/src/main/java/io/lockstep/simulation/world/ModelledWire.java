@@ -1,5 +1,6 @@
 package io.lockstep.simulation.world;
 
+import io.lockstep.edge.view.Channel;
 import io.lockstep.gatewayegress.venue.protocol.VenueWire;
 import io.lockstep.venue.server.VenueHandlers;
 import io.netty.handler.codec.http.FullHttpResponse;
@@ -30,6 +31,7 @@ public final class ModelledWire implements VenueWire {
     private final VenueHandlers handlers;
     private final Network network;
     private final Node node;
+    private final Node venue;
     private final VirtualTime time;
     private final LongSupplier clockNs;
     private final SplittableRandom random;
@@ -43,12 +45,21 @@ public final class ModelledWire implements VenueWire {
     public static ModelledWire reliable(
             VenueHandlers handlers, VirtualTime time, SplittableRandom random, Listener session) {
         return new ModelledWire(
-                handlers, new Network(), Node.GATEWAY_1, time, time::nowNs, random, new FailPoints(random), session);
+                handlers,
+                Node.VENUE,
+                new Network(),
+                Node.GATEWAY_1,
+                time,
+                time::nowNs,
+                random,
+                new FailPoints(random),
+                session);
     }
 
     /** @param session what is told */
     ModelledWire(
             VenueHandlers handlers,
+            Node venue,
             Network network,
             Node node,
             VirtualTime time,
@@ -59,6 +70,7 @@ public final class ModelledWire implements VenueWire {
         this.handlers = handlers;
         this.network = network;
         this.node = node;
+        this.venue = venue;
         this.time = time;
         this.clockNs = clockNs;
         this.random = random;
@@ -158,14 +170,14 @@ public final class ModelledWire implements VenueWire {
 
     /** What is on its way arrives, as far as the network lets it; the gateway may sleep meanwhile. */
     public void carry() {
-        if (!network.isCut(node, Node.VENUE)) {
+        if (!network.isCut(node, venue)) {
             connections().forEach(VenueConnection::pollVenue);
         }
     }
 
     /** Tells the session what has come. */
     public void poll() {
-        if (!network.isCut(Node.VENUE, node)) {
+        if (!network.isCut(venue, node)) {
             connections().forEach(VenueConnection::poll);
             requests.removeIf(VenueConnection::isOver);
         }

@@ -15,33 +15,37 @@ import java.util.List;
 public record OutsideAccess(World world) {
     /** Sends a market order; a negative quantity sells. The venue may reject it. */
     public void trade(int shardId, long lots) {
+        final TradedMarket market = world.markets().get(shardId);
         final Listing listing = listing(shardId);
         final Parameters order = new Parameters();
         try {
             order.put("symbol", listing.symbol());
             order.put("side", lots > 0 ? "BUY" : "SELL");
             order.put("type", "MARKET");
-            order.put("quantity", TradedWorld.quantity(Math.abs(lots)));
-            order.put("timestamp", Long.toString(venue().time().epochMs()));
-            if (world.market().isHedged() && !TradedWorld.isSpot(shardId)) {
+            order.put("quantity", market.amount(Math.abs(lots)).toPlainString());
+            order.put("timestamp", Long.toString(venue(shardId).time().epochMs()));
+            if (world.market().isHedged() && !market.isSpot()) {
                 order.put("positionSide", world.market().instrument(shardId) == shardId ? "LONG" : "SHORT");
             }
         } catch (Refusal refusal) {
             throw new IllegalStateException("invalid parameters of an outside order", refusal);
         }
-        venue().orderRequests().place(new Caller(new Lane(), listing.market(), apiKey(shardId)), order, _ -> () -> {});
+        venue(shardId)
+                .orderRequests()
+                .place(new Caller(new Lane(), listing.market(), apiKey(shardId)), order, _ -> () -> {});
     }
 
     /** Withdraws a spot shard's coins, as far as no order locks them. Returns the quantity. */
     public long withdraw(int shardId, long maxLots) {
-        final PaperAccount account = venue().account(apiKey(shardId));
-        final String coin = TradedWorld.base(shardId);
+        final PaperAccount account = venue(shardId).account(apiKey(shardId));
+        final String coin = world.markets().get(shardId).coin();
         final long lots = Math.clamp(
                 (account.balance(Market.SPOT, coin) - account.lockedUnits(coin)) / TradedWorld.UNITS_PER_LOT,
                 0,
                 maxLots);
         if (lots > 0) {
-            venue().accounts()
+            venue(shardId)
+                    .accounts()
                     .transfers()
                     .transfer(account.name(), Market.SPOT, coin, new BigDecimal(TradedWorld.quantity(-lots)), true);
         }
@@ -50,22 +54,26 @@ public record OutsideAccess(World world) {
 
     /** Cancels all orders and stops of a shard's instrument. */
     public void cancelAll(int shardId) {
-        venue().algos().cancelAll(apiKey(shardId), listing(shardId));
-        List.copyOf(venue().account(apiKey(shardId)).holding(listing(shardId)).open())
-                .forEach(venue().unified()::cancel);
-        venue().immediateOrders().settle();
+        venue(shardId).algos().cancelAll(apiKey(shardId), listing(shardId));
+        List.copyOf(venue(shardId)
+                        .account(apiKey(shardId))
+                        .holding(listing(shardId))
+                        .open())
+                .forEach(venue(shardId).unified()::cancel);
+        venue(shardId).immediateOrders().settle();
     }
 
     public void setKillFiles(boolean exist) {
         world.processes().forEach(gateway -> gateway.setKillFile(exist));
     }
 
-    private PaperVenue venue() {
-        return world.venue().exchange();
+    private PaperVenue venue(int shardId) {
+        return world.venue(world.markets().get(shardId)).exchange();
     }
 
     private Listing listing(int shardId) {
-        return venue().listings().all().get(world.market().instrument(shardId));
+        final TradedMarket market = world.markets().get(world.market().instrument(shardId));
+        return world.venue(market).listing(market);
     }
 
     private String apiKey(int shardId) {

@@ -7,6 +7,7 @@ import io.lockstep.codecs.log.MarkPriceEncoder;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.log.TradeEncoder;
 import io.lockstep.gatewayingress.feed.MarketData;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.IntPredicate;
 import org.agrona.sbe.MessageEncoderFlyweight;
@@ -19,15 +20,22 @@ public final class SeededMarket {
 
     private final VirtualTime time;
     private final SplittableRandom random;
-    private final MarketData venue;
+    private final Markets markets;
+    private final List<MarketData> venues;
     private final Voice log;
     private final long quoteNs;
-    private final long stepLots;
-    private final long[] bids = TradedWorld.MIDDLES.clone();
-    private final long[] asks = TradedWorld.MIDDLES.clone();
-    private final long[] anchors = TradedWorld.MIDDLES.clone();
+
+    private final long[] bids;
+    private final long[] asks;
+    private final long[] anchors;
+
+    /** Whether all markets of a coin move together, and are quoted in turn. */
+    private final boolean isLinked;
+
     private final boolean hasFeeCoin;
     private IntPredicate isReleased = _ -> false;
+    private IntPredicate isSilent = _ -> false;
+    private long quotes;
     private long earlyFundings;
     private long extraLots;
     private boolean isHedged;
@@ -37,27 +45,54 @@ public final class SeededMarket {
     private long markedNs;
     private long sequence;
 
-    SeededMarket(VirtualTime time, SplittableRandom random, MarketData venue, Voice log, WorldSettings settings) {
+    SeededMarket(
+            VirtualTime time, SplittableRandom random, List<MarketData> venues, Voice log, WorldSettings settings) {
         this.time = time;
         this.random = random;
-        this.venue = venue;
+        this.venues = venues;
+        markets = settings.markets();
+        anchors = markets.all().stream().mapToLong(TradedMarket::firstTicks).toArray();
+        bids = anchors.clone();
+        asks = anchors.clone();
+        isLinked = settings.rules().hasPrograms();
         this.log = log;
         quoteNs = settings.quoteNs();
-        stepLots = settings.rules().stepLots();
+
         hasFeeCoin = settings.rules().hasFeeCoin();
     }
 
     /** The first quotes. */
     void open() {
-        for (int id = 0; id < TradedWorld.SHARDS; id++) {
-            venue.feedState(id, FeedState.SYNCED);
+        for (int id = 0; id < markets.size(); id++) {
+            venue(id).feedState(id, FeedState.SYNCED);
             quote(id);
         }
     }
 
     /** The price gaps to a new level, and stays near it. */
     public void jump(int shardId, long ppm) {
-        final int id = instrument(shardId);
+        if (isLinked) {
+            markets.ofCoin(markets.get(shardId).coin()).forEach(each -> move(each.id(), ppm));
+        } else {
+            move(instrument(shardId), ppm);
+        }
+    }
+
+    /** The prices of all coins gap together. */
+    public void jumpAll(long ppm) {
+        markets.all().forEach(each -> move(each.id(), ppm));
+    }
+
+    /** The feed publishes nothing of an instrument while this holds. Its price moves on at the exchange. */
+    public void silence(IntPredicate instruments) {
+        isSilent = instruments;
+    }
+
+    private MarketData venue(int id) {
+        return venues.get(markets.get(id).exchangeIndex());
+    }
+
+    private void move(int id, long ppm) {
         final long ticks = anchors[id] * ppm / 1_000_000;
         anchors[id] += ticks;
         bids[id] += ticks;
@@ -95,7 +130,7 @@ public final class SeededMarket {
     }
 
     private void publish(int id, MessageEncoderFlyweight message) {
-        if (!isReleased.test(id)) {
+        if (!isReleased.test(id) && !isSilent.test(id)) {
             log.say(message);
         }
     }
@@ -116,15 +151,15 @@ public final class SeededMarket {
         return bids[instrument(shardId)];
     }
 
-    long askTicks(int shardId) {
+    public long askTicks(int shardId) {
         return asks[instrument(shardId)];
     }
 
     void poll() {
         if (time.nowNs() - quotedNs >= quoteNs) {
             quotedNs = time.nowNs();
-            final int id = random.nextInt(TradedWorld.SHARDS);
-            if (random.nextInt(4) == 0) {
+            final int id = isLinked ? (int) (quotes++ % markets.size()) : random.nextInt(markets.size());
+            if (isLinked ? quotes / markets.size() % 2 == 0 : random.nextInt(4) == 0) {
                 trade(id);
             }
             quote(id);
@@ -132,11 +167,13 @@ public final class SeededMarket {
         if (time.nowNs() - markedNs >= MARK_EVERY_NS) {
             markedNs = time.nowNs();
             if (hasFeeCoin) {
-                FeeCoin.quote(markedNs, venue, log);
+                FeeCoin.quote(markets.size(), markedNs, venues.getFirst(), log);
             }
-            for (int id = 0; id < TradedWorld.SHARDS; id++) {
-                heartbeat(id);
-                if (!TradedWorld.isSpot(id)) {
+            for (int id = 0; id < markets.size(); id++) {
+                if (!isSilent.test(id)) {
+                    heartbeat(id);
+                }
+                if (!markets.get(id).isSpot()) {
                     mark(id);
                 }
             }
@@ -159,10 +196,10 @@ public final class SeededMarket {
         final long halfSpread = 1 + random.nextLong(start / 50_000 + 1);
         bids[id] = next - halfSpread;
         asks[id] = next + halfSpread;
-        final long bidLots = extraLots + inSteps(random.nextLong(1, 500));
-        final long askLots = extraLots + inSteps(random.nextLong(1, 500));
+        final long bidLots = extraLots + inSteps(id, random.nextLong(1, 500));
+        final long askLots = extraLots + inSteps(id, random.nextLong(1, 500));
         sequence++;
-        venue.bestQuote(time.nowNs(), id, sequence, bids[id], bidLots, asks[id], askLots);
+        venue(id).bestQuote(time.nowNs(), id, sequence, bids[id], bidLots, asks[id], askLots);
         publish(
                 id,
                 log.begin(new BestQuoteEncoder())
@@ -180,8 +217,8 @@ public final class SeededMarket {
         final boolean isSale = random.nextBoolean();
         final Side aggressor = isSale ? Side.SELL : Side.BUY;
         final long ticks = isSale ? bids[id] : asks[id];
-        final long lots = inSteps(random.nextLong(1, 1_000));
-        venue.trade(time.nowNs(), id, aggressor, sequence, ticks, lots);
+        final long lots = inSteps(id, random.nextLong(1, 1_000));
+        venue(id).trade(time.nowNs(), id, aggressor, sequence, ticks, lots);
         if (publishesTrades) {
             publish(
                     id,
@@ -195,14 +232,15 @@ public final class SeededMarket {
         }
     }
 
-    private long inSteps(long lots) {
+    private long inSteps(int id, long lots) {
+        final long stepLots = markets.get(id).stepLots();
         return Math.ceilDiv(lots, stepLots) * stepLots;
     }
 
     private void mark(int id) {
         final long middle = (bids[id] + asks[id]) / 2;
         final long nextFundingNs = (time.nowNs() / FUNDING_EVERY_NS + 1 + earlyFundings) * FUNDING_EVERY_NS;
-        venue.mark(time.nowNs(), id, middle, middle, FUNDING_PPB, nextFundingNs);
+        venue(id).mark(time.nowNs(), id, middle, middle, FUNDING_PPB, nextFundingNs);
         publish(
                 id,
                 log.begin(new MarkPriceEncoder())

@@ -1,5 +1,7 @@
 package io.lockstep.simulation.world;
 
+import io.lockstep.simulation.programs.PortfolioProgram;
+import io.lockstep.simulation.programs.TickProgram;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.Side;
@@ -20,7 +22,7 @@ import java.util.SplittableRandom;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The strategies that simulated members can run: the built-in ones, and two that trade at random. */
+/** The strategies that simulated members can run: the built-in ones, and those that trade at random. */
 public final class SimulatedStrategies {
     public static final String RANDOM_PORTFOLIO = "random-portfolio";
     public static final String RANDOM_BRACKETS = "random-brackets";
@@ -53,6 +55,10 @@ public final class SimulatedStrategies {
             case RANDOM_BRACKETS ->
                 new RandomBrackets(
                         context, context.parameter(LEVERAGE, 0, 0, 100), context.parameter(HANDLES_EXIT, 0, 0, 1));
+            case PortfolioProgram.KIND ->
+                new HostedStrategy(
+                        context, portfolio -> new PortfolioProgram(portfolio, context), Steps.limiter(context));
+            case TickProgram.KIND -> new TickProgram(context);
             default -> Strategies.create(kind, context);
         };
     }

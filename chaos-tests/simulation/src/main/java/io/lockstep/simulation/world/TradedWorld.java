@@ -2,11 +2,9 @@ package io.lockstep.simulation.world;
 
 import io.lockstep.cell.Harness;
 import io.lockstep.codecs.Decimals;
-import io.lockstep.codecs.PlainInstrument;
 import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.FeedStatusEncoder;
 import io.lockstep.codecs.log.InstrumentDefinedEncoder;
-import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.PositionSide;
 import io.lockstep.codecs.log.RiskLimitsSetEncoder;
 import io.lockstep.codecs.log.ShardDefinedEncoder;
@@ -14,23 +12,16 @@ import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.Exchange;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.command.CellConfig;
-import io.lockstep.gatewayingress.feed.FeedInstrument;
-import io.lockstep.gatewayingress.feed.FeedTerms;
-import io.lockstep.venue.FrontEnd;
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.List;
 
-/** What is traded: two symbols at each of two venues, an account at each; a shard has its instrument's number. */
+/** The first four {@link Markets}, which every world has: two symbols in each of two accounts. A shard has its instrument's number. */
 public final class TradedWorld {
     /** Account 0 trades spot, and account 1 perpetuals. */
-    static final int ACCOUNTS = 2;
+    private static final int ACCOUNTS = 2;
 
     static final List<String> BASES = List.of("BTC", "ETH");
     public static final int SHARDS = ACCOUNTS * BASES.size();
-
-    /** Where prices begin, in ticks of 0.01. */
-    static final long[] MIDDLES = {60_000_00, 3_000_00, 60_010_00, 3_001_00};
 
     /** In position worlds: 2 USDT, which small orders and partial fills do not reach. */
     public static final long MIN_NOTIONAL_UNITS = 200_000_000;
@@ -58,17 +49,8 @@ public final class TradedWorld {
     }
 
     /** If the markets share a wallet, each account needs its own key. */
-    static String apiKey(Enum<?> market) {
+    public static String apiKey(Enum<?> market) {
         return VenueRegistry.exchange(market).equals(VenueRegistry.DEFAULT) ? ModelledWire.API_KEY : market.name();
-    }
-
-    /** The exchange's own spelling of a symbol. */
-    static String symbol(Exchange exchange, int shard) {
-        return exchange.find(FrontEnd.class)
-                .map(frontEnd -> frontEnd.parseSymbols(List.of(symbol(shard)))
-                        .get(account(shard))
-                        .symbol())
-                .orElse(symbol(shard));
     }
 
     /** In hedge mode the two derivative shards are the long and the short side of one instrument. */
@@ -87,60 +69,22 @@ public final class TradedWorld {
         return BASES.get(shard % BASES.size());
     }
 
-    static String symbol(int shard) {
-        return base(shard) + "USDT";
-    }
-
-    static List<FeedInstrument> listed(Exchange exchange, boolean hasMinimum) {
-        return listed(exchange, hasMinimum, 1);
-    }
-
-    static List<FeedInstrument> listed(Exchange exchange, boolean hasMinimum, long stepLots) {
-        final List<FeedInstrument> listed = new ArrayList<>();
-        for (int id = 0; id < SHARDS; id++) {
-            listed.add(new FeedInstrument(
-                    id,
-                    markets(exchange).get(account(id)),
-                    isSpot(id) ? InstrumentKind.SPOT : InstrumentKind.LINEAR_PERPETUAL,
-                    symbol(id),
-                    base(id),
-                    "USDT",
-                    -2,
-                    -5,
-                    1,
-                    stepLots,
-                    stepLots,
-                    1_000_000_000,
-                    hasMinimum ? MIN_NOTIONAL_UNITS : 0,
-                    isSpot(id) ? FeedTerms.spot("USDT") : FeedTerms.perpetual("USDT")));
-        }
-        return listed;
-    }
-
     /** Tells the engine what can be traded. */
-    static void list(Exchange exchange, Voice feed, boolean hasMinimum, long stepLots) {
-        for (int id = 0; id < SHARDS; id++) {
-            final InstrumentDefinedEncoder instrument = PlainInstrument.encode(
-                            feed.begin(new InstrumentDefinedEncoder()), id, base(id), 1_000_000_000)
-                    .venue(markets(exchange).get(account(id)))
-                    .symbol(symbol(exchange, id))
-                    .quantityStepLots(stepLots)
-                    .minQuantityLots(stepLots)
-                    .minNotionalUnits(hasMinimum ? MIN_NOTIONAL_UNITS : 0);
-            if (!isSpot(id)) {
-                instrument.kind(InstrumentKind.LINEAR_PERPETUAL).fundingIntervalNs(FeedTerms.EIGHT_HOURS_NS);
-            }
-            feed.say(instrument);
-            feed.say(feed.begin(new FeedStatusEncoder()).instrumentId(id).state(FeedState.SYNCED));
+    static void list(Markets markets, Voice feed) {
+        for (TradedMarket market : markets.all()) {
+            feed.say(market.define(feed.begin(new InstrumentDefinedEncoder())));
+            feed.say(feed.begin(new FeedStatusEncoder())
+                    .instrumentId(market.id())
+                    .state(FeedState.SYNCED));
         }
     }
 
     /** Tells the engine what is to be traded, when it knows what can be. */
-    static void define(Voice operator, boolean isHedged) {
-        for (int id = 0; id < SHARDS; id++) {
+    static void define(Markets markets, Voice operator, boolean isHedged) {
+        for (int id = 0; id < markets.size(); id++) {
             operator.say(operator.begin(new ShardDefinedEncoder())
                     .shardId(id)
-                    .accountId(account(id))
+                    .accountId(markets.get(id).accountId())
                     .instrumentId(instrument(id, isHedged))
                     .positionSide(side(id, isHedged)));
             operator.say(operator.begin(new RiskLimitsSetEncoder())

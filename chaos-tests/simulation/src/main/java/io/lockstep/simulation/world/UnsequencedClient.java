@@ -8,7 +8,7 @@ import org.agrona.sbe.MessageEncoderFlyweight;
 
 /** Sends inputs that have no source number, as a bot does. It repeats nothing, and ignores the responses. */
 public final class UnsequencedClient implements Voice, ClusterLink.Listener {
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[1_024]);
+    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[8_192]);
     private final ModelledSession session;
 
     public UnsequencedClient(ModelledCluster cluster) {

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,12 +33,14 @@ public final class World implements AutoCloseable {
     private record Twin(ModelledClient desk, RandomOperator operator) {}
 
     private final WorldSettings settings;
-    private final VirtualTime time = new VirtualTime();
+    private final Markets markets;
+    private final Troubles troubles;
+    private final VirtualTime time;
     private final Network network = new Network();
     private final FailPoints points;
     private final ModelledCluster cluster;
     private final ModelledZooKeeper zooKeeper;
-    private final ModelledVenue venue;
+    private final List<ModelledVenue> venues = new ArrayList<>();
     private final ModelledClient feed;
     private final ModelledClient desk;
     private final ModelledClient secondDesk;
@@ -54,36 +57,35 @@ public final class World implements AutoCloseable {
 
     public World(WorldSettings settings, long seed, Path directory, ClusterObserver observer) throws IOException {
         this.settings = settings;
+        markets = settings.markets();
+        time = new VirtualTime(settings.startNs());
+        troubles = new Troubles(time, markets);
         final SplittableRandom random = new SplittableRandom(seed);
         points = new FailPoints(random.split());
         cluster = new ModelledCluster(time, random.split(), settings.cluster(), network, observer);
         zooKeeper = new ModelledZooKeeper(time, network);
-        venue = new ModelledVenue(
-                time,
-                seed,
-                ModelledVenue.traded(time, seed, directory, settings),
-                settings.weightPerMinute(),
-                settings.ordersPerTenSeconds());
-        venue.serve(settings.exchange(), settings.rules().harness());
-        if (settings.hasPositions()) {
-            venue.exchange().checkFunds();
-        }
-        if (settings.isUpgradable()) {
-            venue.exchange().orders().keepPnlExact();
+        for (int index = 0; index < markets.exchanges().size(); index++) {
+            venues.add(ModelledVenue.open(time, seed, directory, settings, index));
         }
         feed = ModelledClient.feed(time, FEED_SOURCE, cluster.newSession(Node.FEED, "FEED:feed"));
         desk = newDesk();
         secondDesk = ModelledClient.desk(time, SECOND_SOURCE, 1, cluster.newSession(Node.OPERATOR, "OPERATOR:second"));
         secondPerson = new SecondPerson(time, secondDesk, this::engine);
-        market = new SeededMarket(time, random.split(), venue.exchange().marketData(), feed, settings);
+        market = new SeededMarket(
+                time,
+                random.split(),
+                venues.stream().map(each -> each.exchange().marketData()).toList(),
+                feed,
+                settings);
         operator = newOperator(random.split(), desk);
         twinRandom = random.split();
         final ModelledGateway.Surroundings around = new ModelledGateway.Surroundings(
                 time,
                 network,
                 points,
-                venue.handlers(),
-                TradedWorld.markets(settings.exchange()),
+                IntStream.range(0, markets.accounts().size())
+                        .mapToObj(this::route)
+                        .toList(),
                 settings.hasPositions(),
                 account -> {
                     throw new IllegalStateException(
@@ -93,6 +95,11 @@ public final class World implements AutoCloseable {
             gateways.add(new ModelledProcess(id, around, cluster, zooKeeper, random.split(), directory));
         }
         upgrade = settings.isUpgradable() ? newUpgrade() : null;
+    }
+
+    private ModelledGateway.Route route(int accountId) {
+        final TradedMarket any = markets.ofAccount(accountId).getFirst();
+        return new ModelledGateway.Route(any.venue(), venue(any).handlers(), Node.venue(any.exchangeIndex()));
     }
 
     private Upgrade newUpgrade() {
@@ -113,7 +120,7 @@ public final class World implements AutoCloseable {
     /** Puts the derivatives account into hedge mode. To be called before {@link #start}. */
     public void hedge() {
         market.hedge();
-        venue.hedge();
+        venue().hedge();
     }
 
     /** Gateways then also book what was traded outside Lockstep while none of them ran. To be called before {@link #start}. */
@@ -136,7 +143,7 @@ public final class World implements AutoCloseable {
 
     public void prepareForBackstops() {
         market.tradeOnJumps();
-        venue.exchange().orderRequests().cancelAlgosOnCountdown();
+        venues.forEach(each -> each.exchange().orderRequests().cancelAlgosOnCountdown());
     }
 
     /** Until the gateways trade. Nothing goes wrong so far. */
@@ -146,17 +153,13 @@ public final class World implements AutoCloseable {
         while (!feed.writer().isStarted() || !desk.writer().isStarted()) {
             tickBefore(untilNs);
         }
-        TradedWorld.list(
-                settings.exchange(),
-                feed,
-                settings.hasPositions(),
-                settings.rules().stepLots());
+        TradedWorld.list(markets, feed);
         if (settings.rules().hasFeeCoin()) {
-            FeeCoin.list(settings.exchange(), feed);
-            venue.exchange().payFeesIn(venue.exchange().listings().all().get(FeeCoin.INSTRUMENT));
+            FeeCoin.list(markets, feed);
+            venue().exchange().payFeesIn(venue().exchange().listings().all().getLast());
         }
         awaitTaken(feed, untilNs);
-        TradedWorld.define(desk, market.isHedged());
+        TradedWorld.define(markets, desk, market.isHedged());
         awaitTaken(desk, untilNs);
         isMarketOpen = true;
         market.open();
@@ -181,7 +184,7 @@ public final class World implements AutoCloseable {
     /** Time goes on a little. */
     public void tick() throws IOException {
         time.advance(settings.tickNs());
-        venue.poll();
+        venues.forEach(ModelledVenue::poll);
         cluster.poll();
         zooKeeper.poll();
         if (isMarketOpen) {
@@ -203,6 +206,9 @@ public final class World implements AutoCloseable {
         }
         for (final ModelledProcess gateway : gateways) {
             gateway.poll();
+        }
+        if (time.nowNs() % VirtualTime.SECOND == 0) {
+            troubles.poll(this::isCalm);
         }
     }
 
@@ -259,8 +265,25 @@ public final class World implements AutoCloseable {
         return zooKeeper;
     }
 
+    public Troubles troubles() {
+        return troubles;
+    }
+
+    public Markets markets() {
+        return markets;
+    }
+
+    /** The first exchange. */
     public ModelledVenue venue() {
-        return venue;
+        return venues.getFirst();
+    }
+
+    public ModelledVenue venue(TradedMarket of) {
+        return venues.get(of.exchangeIndex());
+    }
+
+    public List<ModelledVenue> venues() {
+        return venues;
     }
 
     /** Empty where the members have the newest build from the beginning. */
@@ -344,15 +367,13 @@ public final class World implements AutoCloseable {
 
     /** Whether each account has a gateway that trades, with nothing in doubt. */
     public boolean isCalm() {
-        for (int account = 0; account < TradedWorld.ACCOUNTS; account++) {
-            final int of = account;
-            if (gateways.stream()
-                    .map(ModelledProcess::gateway)
-                    .noneMatch(gateway -> gateway != null && gateway.isCalm(of))) {
-                return false;
-            }
-        }
-        return true;
+        return IntStream.range(0, markets.accounts().size()).allMatch(this::isCalm);
+    }
+
+    private boolean isCalm(int account) {
+        return gateways.stream()
+                .map(ModelledProcess::gateway)
+                .anyMatch(gateway -> gateway != null && gateway.isCalm(account));
     }
 
     /** Whether, besides, no order is open, and all that was said is in the log. */
@@ -435,6 +456,8 @@ public final class World implements AutoCloseable {
         for (final ModelledProcess gateway : gateways) {
             gateway.die("at the end");
         }
-        venue.close();
+        for (final ModelledVenue venue : venues) {
+            venue.close();
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.lockstep.simulation.world;
 import io.lockstep.codecs.venue.Exchange;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.statemachine.engine.Levels;
+import java.util.concurrent.TimeUnit;
 
 /**
  * What a world is like, apart from what goes wrong in it.
@@ -59,7 +60,7 @@ public record WorldSettings(
     public WorldSettings withPositions(VenueRules newRules) {
         return new WorldSettings(
                 cluster,
-                10 * VirtualTime.MS,
+                (newRules.hasPrograms() ? 25 : 10) * VirtualTime.MS,
                 gateways,
                 0,
                 50 * VirtualTime.MS,
@@ -109,5 +110,21 @@ public record WorldSettings(
     /** Whether there is a newer build than the one it begins with. */
     public boolean isUpgradable() {
         return firstLevel < Levels.NEWEST;
+    }
+
+    public WorldSettings withPrograms(long seed) {
+        return withPositions(rules.withPrograms(seed)).withFirstLevel(firstLevel);
+    }
+
+    public Markets markets() {
+        return Markets.of(exchange, rules, hasPositions);
+    }
+
+    /** A quarter of the worlds with programs pass midnight UTC, when daily limits begin again. */
+    public long startNs() {
+        final long dayNs = TimeUnit.DAYS.toNanos(1);
+        return Math.floorMod(rules.programSeed(), 8) == 1
+                ? Math.ceilDiv(VirtualTime.START_NS, dayNs) * dayNs - 25 * VirtualTime.SECOND
+                : VirtualTime.START_NS;
     }
 }

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -42,7 +43,8 @@ final class RandomCommandsTest implements ClusterObserver {
                 new World(new WorldSettings(CLUSTER, 0, 1, 0, 0, 0, 0, 0).withPositions(), 1, directory, this)) {
             world.start();
             final SplittableRandom random = new SplittableRandom(1);
-            final List<Action.Kind> kinds = new ArrayList<>(List.of(Action.Kind.values()));
+            final List<Action.Kind> kinds =
+                    new ArrayList<>(EnumSet.range(Action.Kind.MARKET_ORDER, Action.Kind.PROBE_ENTRY));
             kinds.addAll(Collections.nCopies(45, Action.Kind.LIMIT));
             kinds.addAll(Collections.nCopies(10, Action.Kind.ADMINISTRATION));
             final List<Action> script = IntStream.range(0, 3_000)

@@ -85,7 +85,10 @@ final class ConformanceTest {
         }
 
         Run(Venue market, long responseNs) {
-            final Listings listings = new Listings(TradedWorld.listed(VenueRegistry.exchange(market), false));
+            final Listings listings =
+                    new Listings(Markets.of(VenueRegistry.exchange(market), VenueRules.PLAIN, false).all().stream()
+                            .map(TradedMarket::listed)
+                            .toList());
             listing = listings.all().stream()
                     .filter(each -> each.rules().venue() == market)
                     .findFirst()
@@ -116,7 +119,9 @@ final class ConformanceTest {
                     0,
                     0,
                     io.lockstep.codecs.outbox.Venue.valueOf(market.name()),
-                    TradedWorld.symbol(VenueRegistry.exchange(market), listing.instrumentId()),
+                    Markets.of(VenueRegistry.exchange(market), VenueRules.PLAIN, false)
+                            .get(listing.instrumentId())
+                            .symbol(),
                     -2,
                     -5,
                     side,

@@ -85,8 +85,9 @@ final class WholeCell implements Cell, ClusterObserver, AutoCloseable {
                         time,
                         network,
                         new FailPoints(random.split()),
-                        venue.handlers(),
-                        accounts(settings),
+                        accounts(settings).stream()
+                                .map(each -> new ModelledGateway.Route(each, venue.handlers(), Node.VENUE))
+                                .toList(),
                         false,
                         account -> {
                             throw new IllegalStateException("the process has its own elections");

@@ -1,4 +1,4 @@
-package io.lockstep.simulation.positions;
+package io.lockstep.simulation.harm;
 
 import io.lockstep.codecs.outbox.PostedDecoder;
 import io.lockstep.codecs.outbox.PostingReason;
@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
  * @param input null for timers, and for a message that was rejected or repeated
  * @param isChecked false below the behaviour level from which outcomes are checked, and while a level is raised
  */
-record Step(@Nullable Message input, List<Message> outputs, EngineState state, boolean isChecked) {
-    <D extends MessageDecoderFlyweight> void onInput(D decoder, Consumer<D> action) {
+public record Step(@Nullable Message input, List<Message> outputs, EngineState state, boolean isChecked) {
+    public <D extends MessageDecoderFlyweight> void onInput(D decoder, Consumer<D> action) {
         if (input != null && input.template() == decoder.sbeTemplateId()) {
             action.accept(input.as(decoder));
         }
     }
 
-    <D extends MessageDecoderFlyweight> void onOutputs(D decoder, Consumer<D> action) {
+    public <D extends MessageDecoderFlyweight> void onOutputs(D decoder, Consumer<D> action) {
         for (Message output : outputs) {
             if (output.template() == decoder.sbeTemplateId()) {
                 action.accept(output.as(decoder));
@@ -32,7 +32,7 @@ record Step(@Nullable Message input, List<Message> outputs, EngineState state, b
         }
     }
 
-    <D extends MessageDecoderFlyweight> Optional<D> output(D decoder, Predicate<D> condition) {
+    public <D extends MessageDecoderFlyweight> Optional<D> output(D decoder, Predicate<D> condition) {
         return outputs.stream()
                 .filter(each -> each.template() == decoder.sbeTemplateId())
                 .map(each -> each.as(decoder))
@@ -40,7 +40,7 @@ record Step(@Nullable Message input, List<Message> outputs, EngineState state, b
                 .findFirst();
     }
 
-    boolean posts(PostingReason reason) {
+    public boolean posts(PostingReason reason) {
         return output(new PostedDecoder(), each -> each.reason() == reason).isPresent();
     }
 }

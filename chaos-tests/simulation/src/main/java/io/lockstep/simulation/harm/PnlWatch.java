@@ -1,34 +1,38 @@
-package io.lockstep.simulation.positions;
+package io.lockstep.simulation.harm;
 
-import io.lockstep.codecs.log.FundingReportDecoder;
 import io.lockstep.codecs.log.PositionAssignedDecoder;
 import io.lockstep.codecs.outbox.FillAppliedDecoder;
 import io.lockstep.codecs.outbox.PositionChangedDecoder;
 import io.lockstep.codecs.outbox.PostingReason;
+import io.lockstep.simulation.positions.ApiView;
 import io.lockstep.simulation.stops.Message;
 import io.lockstep.simulation.stops.StopChecker;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.ClusterObserver;
-import io.lockstep.simulation.world.TradedWorld;
+import io.lockstep.simulation.world.Markets;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.OrderRole;
+import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.risk.Valuation;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
 /**
  * Checks {@link Checker#ACCOUNTED}. An owner's PnL is its cash flow plus the value of its position, so no average cost is needed. Prices and fees come
- * from the venue's ledger, and {@link Checker#OWNED} checks the quantities.
+ * from the venue's ledger, and {@link FundingWatch} checks who gets the funding.
  */
-final class PnlWatch {
+public final class PnlWatch {
     private static final long ROUNDING_UNITS = 100;
 
-    private record Figures(long units, long cashUnits) {
-        static final Figures NONE = new Figures(0, 0);
+    private record Figures(long units, long cashUnits, long fundingUnits) {
+        static final Figures NONE = new Figures(0, 0, 0);
     }
 
     /** @param toleranceUnits above rounding, only where the manual leaves the price or the fee's division open */
@@ -36,64 +40,79 @@ final class PnlWatch {
 
     private final ClusterObserver observer;
     private final VenueFills fills;
-    private final FundingWatch funding;
+    private final Markets markets;
     private final Map<Owner, Long> cashUnits = new HashMap<>();
     private Map<Owner, Figures> before = Map.of();
     private Map<Owner, Figures> after = Map.of();
 
-    PnlWatch(ClusterObserver observer, VenueFills fills) {
+    PnlWatch(ClusterObserver observer, VenueFills fills, Markets markets) {
+        this.markets = markets;
         this.observer = observer;
         this.fills = fills;
-        funding = new FundingWatch(observer);
     }
 
     /** In 10^-8 USDT. */
     static long value(long units, long ticks) {
-        return TradedWorld.valueUnits(ticks, units) / TradedWorld.UNITS_PER_LOT;
+        return ticks * units / 100;
     }
 
     /** The position before the latest step. */
-    long unitsBefore(Owner owner) {
+    public long unitsBefore(Owner owner) {
         return before.getOrDefault(owner, Figures.NONE).units;
     }
 
-    long units(Owner owner) {
+    public long units(Owner owner) {
         return after.getOrDefault(owner, Figures.NONE).units;
     }
 
-    long pnlUnits(Owner owner, EngineState state) {
-        return cashUnits.getOrDefault(owner, 0L) + value(units(owner), ticks(state, owner.shardId()));
+    /** All that have traded. */
+    Set<Owner> owners() {
+        return after.keySet();
+    }
+
+    long cashUnits(Owner owner) {
+        return cashUnits.getOrDefault(owner, 0L);
+    }
+
+    /** What the latest step has added to the owner's funding. */
+    long fundingUnits(Owner owner) {
+        return after.getOrDefault(owner, Figures.NONE).fundingUnits
+                - before.getOrDefault(owner, Figures.NONE).fundingUnits;
+    }
+
+    private long reportedUnits(Owner owner) {
+        return after.getOrDefault(owner, Figures.NONE).cashUnits - before.getOrDefault(owner, Figures.NONE).cashUnits;
     }
 
     void onStep(Step step) {
         before = after;
-        after = new HashMap<>();
-        IntStream.range(0, TradedWorld.SHARDS).forEach(shardId -> read(shardId, step.state()));
-        funding.onStep(step, this::change);
+        after = new LinkedHashMap<>();
+        before.keySet().forEach(each -> after.put(each, Figures.NONE));
+        IntStream.range(0, markets.size()).forEach(shardId -> read(shardId, step.state()));
         final boolean isBooking =
                 step.output(new PositionChangedDecoder(), _ -> true).isPresent() || step.posts(PostingReason.FUNDING);
         if (isBooking || !after.equals(before)) {
-            Owner.ALL.forEach(owner -> check(owner, step, isBooking));
+            owners().forEach(owner -> check(owner, step, isBooking));
         }
-        step.onOutputs(new FillAppliedDecoder(), fill -> checkOwnCoins(fill, step));
+        step.onOutputs(new FillAppliedDecoder(), fill -> {
+            checkOwnCoins(fill, step);
+            checkOwner(fill, step);
+        });
     }
 
     private void check(Owner owner, Step step, boolean isBooking) {
-        final long reportedUnits =
-                after.getOrDefault(owner, Figures.NONE).cashUnits - before.getOrDefault(owner, Figures.NONE).cashUnits;
-        final Flow trade = expected(owner, step);
-        final long fundingUnits =
-                step.state().levels().current() >= FundingWatch.LEVEL ? funding.receivedUnits(owner) : 0;
-        final Flow flow = new Flow(trade.cashUnits + fundingUnits, trade.toleranceUnits, trade.cause);
-        final boolean isRight = Math.abs(reportedUnits - flow.cashUnits) <= flow.toleranceUnits + ROUNDING_UNITS;
-        cashUnits.merge(owner, isRight ? reportedUnits : flow.cashUnits, Long::sum);
+        final long reportedUnits = reportedUnits(owner);
+        final Flow flow = expected(owner, step);
+        final long expectedUnits = flow.cashUnits + fundingUnits(owner);
+        final boolean isRight = Math.abs(reportedUnits - expectedUnits) <= flow.toleranceUnits + ROUNDING_UNITS;
+        cashUnits.merge(owner, isRight ? reportedUnits : expectedUnits, Long::sum);
         // Level 9 reports the PnL of removed pairs only as one sum.
         if (!isRight
                 && step.isChecked()
                 && (isBooking || step.state().levels().current() >= StopChecker.OUTCOME_LEVEL)) {
             observer.onViolation(
                     Checker.ACCOUNTED,
-                    "the PnL of " + owner + " is off by " + (reportedUnits - flow.cashUnits) + " units after "
+                    "the PnL of " + owner + " is off by " + (reportedUnits - expectedUnits) + " units after "
                             + flow.cause);
         }
     }
@@ -106,21 +125,9 @@ final class PnlWatch {
         final Message input = step.input();
         if (applied.isPresent()) {
             return ofFill(owner, fills.of(applied.get()), step.posts(PostingReason.ADJUSTMENT), midTicks);
-        } else if (input != null
-                && step.posts(PostingReason.FUNDING)
-                && step.state().levels().current() < FundingWatch.LEVEL) {
-            final FundingReportDecoder report = input.as(new FundingReportDecoder());
-            final long netUnits = sum(owner.shardId(), this::units);
-            // Venues report funding by symbol, so in hedge mode the report does not name the side.
-            final long amountUnits =
-                    step.output(new PositionChangedDecoder(), each -> each.shardId() == owner.shardId())
-                                    .isPresent()
-                            ? report.amountUnits()
-                            : 0;
+        } else if (step.posts(PostingReason.FUNDING) && step.state().levels().current() < StopChecker.OUTCOME_LEVEL) {
             return new Flow(
-                    netUnits != 0 ? amountUnits * units(owner) / netUnits : owner.isOperator() ? amountUnits : 0,
-                    0,
-                    "funding");
+                    reportedUnits(owner) - fundingUnits(owner), 0, "funding"); // level 9 lists no owner's funding
         }
         // An assignment moves a position at its entry price, which is within a tenth of the market.
         final boolean isAssignment = input != null && input.template() == PositionAssignedDecoder.TEMPLATE_ID;
@@ -143,11 +150,30 @@ final class PnlWatch {
                 "a fill with a fee in " + fill.feeAsset());
     }
 
+    /** A strategy's purchase, and its entry in a derivative, belong to that strategy. Exits and spot sales can also take what it does not own. */
+    private void checkOwner(FillAppliedDecoder fill, Step step) {
+        final SyntheticOrder order = step.state().orders().find(fill.orderId());
+        if (!step.isChecked()
+                || order == null
+                || order.role() != OrderRole.ENTRY
+                || Owner.of(order).isOperator()
+                || (order.side() == Side.SELL && markets.get(fill.shardId()).isSpot())) {
+            return;
+        }
+        final long units = fills.of(fill).units();
+        if (Math.abs(order.side().sign() * change(Owner.of(order)) - units) > units / 500) {
+            observer.onViolation(
+                    Checker.ACCOUNTED,
+                    Owner.of(order) + " has changed by " + change(Owner.of(order)) + " units after its fill of "
+                            + units);
+        }
+    }
+
     private void checkOwnCoins(FillAppliedDecoder fill, Step step) {
         final Owner operator = new Owner(fill.shardId(), SyntheticOrder.NO_STRATEGY);
         final SyntheticOrder order = step.state().orders().find(fill.orderId());
         if (step.isChecked()
-                && TradedWorld.isSpot(fill.shardId())
+                && markets.get(fill.shardId()).isSpot()
                 && order != null
                 && new ApiView(step.state()).order(fill.orderId()).isForShard()
                 && step.state().shards().get(fill.shardId()).accounts().isHeldKnown()
@@ -156,12 +182,12 @@ final class PnlWatch {
         }
     }
 
-    private long change(Owner owner) {
+    long change(Owner owner) {
         return units(owner) - unitsBefore(owner);
     }
 
-    private static long sum(int shardId, ToLongFunction<Owner> amount) {
-        return Owner.ALL.stream()
+    long sum(int shardId, ToLongFunction<Owner> amount) {
+        return owners().stream()
                 .filter(each -> each.shardId() == shardId)
                 .mapToLong(amount)
                 .sum();
@@ -170,19 +196,24 @@ final class PnlWatch {
     /** The operator has what is left of the shard's PnL. */
     private void read(int shardId, EngineState state) {
         final Shard shard = state.shards().get(shardId);
-        long restUnits =
-                state.valuation().profit(shard, true) - value(shard.position().units(), ticks(state, shardId));
+        long restUnits = state.valuation().profit(shard, true)
+                - value(shard.position().units(), state.valuation().lastTicks(shard.book()));
+        long restFundingUnits = shard.position().fundingUnits();
         for (var each = shard.owners().operator().next(); each != null; each = each.next()) {
             final long cash = each.realisedUnits() - each.position().costUnits();
-            after.put(new Owner(shardId, each.id()), new Figures(each.position().units(), cash));
+            after.put(
+                    new Owner(shardId, each.id()),
+                    new Figures(each.position().units(), cash, each.view().fundingUnits()));
+            restFundingUnits -= each.view().fundingUnits();
             restUnits -= cash;
         }
         after.put(
                 new Owner(shardId, SyntheticOrder.NO_STRATEGY),
-                new Figures(shard.owners().sharedUnits(shard), restUnits));
+                new Figures(shard.owners().sharedUnits(shard), restUnits, restFundingUnits));
     }
 
-    private static long ticks(EngineState state, int shardId) {
+    /** The price at which the cell values a single position. */
+    static long ticks(EngineState state, int shardId) {
         return state.shards()
                 .get(shardId)
                 .book()

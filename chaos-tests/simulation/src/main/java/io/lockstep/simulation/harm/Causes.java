@@ -1,0 +1,176 @@
+package io.lockstep.simulation.harm;
+
+import io.lockstep.codecs.outbox.AttemptChangedDecoder;
+import io.lockstep.codecs.outbox.OrderState;
+import io.lockstep.simulation.world.ModelledVenue;
+import io.lockstep.simulation.world.TradedMarket;
+import io.lockstep.simulation.world.VirtualTime;
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
+import io.lockstep.statemachine.engine.order.OrderType;
+import io.lockstep.statemachine.engine.risk.RiskLimit;
+import io.lockstep.statemachine.engine.risk.TradingState;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether the cause that a {@link Notice} names is true. A cause that is not listed here never is. */
+final class Causes {
+    /** Covers the longest delay of a retry. */
+    private static final long FAILURE_MEMORY_NS = 12 * VirtualTime.SECOND;
+
+    private final Evidence evidence;
+
+    /** By shard, when the venue last rejected an order, or ended it by itself. */
+    private final Map<Integer, Long> failedNs = new HashMap<>();
+
+    private final Set<Integer> troubledShards = new HashSet<>();
+    private boolean hasLostRecords;
+
+    Causes(Evidence evidence) {
+        this.evidence = evidence;
+    }
+
+    void onStep(Step step) {
+        step.onOutputs(new AttemptChangedDecoder(), attempt -> {
+            final boolean isUnasked = attempt.state() == OrderState.CANCELLED
+                    && attempt.cancelRequest() == io.lockstep.codecs.outbox.RequestState.NONE;
+            if (attempt.state() == OrderState.REJECTED || attempt.state() == OrderState.EXPIRED || isUnasked) {
+                failedNs.put(attempt.shardId(), evidence.nowNs());
+            }
+        });
+        evidence.markets().all().stream()
+                .map(TradedMarket::id)
+                .filter(evidence.world().troubles()::affects)
+                .forEach(troubledShards::add);
+        hasLostRecords |= step.state().scopes().total().isRecovering();
+    }
+
+    boolean isTroubled(Owner owner) {
+        return evidence.world().troubles().affects(owner.shardId());
+    }
+
+    /** Whether a fault or the venue has recently kept an order from trading. */
+    boolean ordersFail(Owner owner) {
+        return isTroubled(owner) || evidence.nowNs() - failedNs.getOrDefault(owner.shardId(), 0L) < FAILURE_MEMORY_NS;
+    }
+
+    static boolean isRestricted(Owner owner, EngineState state) {
+        return Stream.of(state.scopes().of(owner.shard(state), owner.strategyId()))
+                .anyMatch(each -> each.state() != TradingState.ACTIVE);
+    }
+
+    boolean isTrue(Notice notice, EngineState state) {
+        final Owner owner = notice.position();
+        return switch (notice.cause()) {
+            case "NO_GATEWAY",
+                    "GATEWAY_BLOCKED",
+                    "GATEWAY_FAILOVER",
+                    "GATEWAY_NOT_TRADING",
+                    "VENUE_UNREACHABLE",
+                    "KILL_FILE",
+                    "LOW_DISK_SPACE",
+                    "SEND_DEADLINE",
+                    "IN_DOUBT",
+                    "SHARD_IN_DOUBT",
+                    "NO_PRICES",
+                    "STALE_BOOK",
+                    "STALE_PRICES",
+                    "VENUE_RATE_LIMIT",
+                    "LEVERAGE_PENDING" -> isTroubled(owner);
+            case "STALE_VALUATION" -> evidence.world().troubles().affectsAny();
+            case "NO_FILL" -> owner.trade(state).stream().anyMatch(this::ordersFail);
+            case "ORDERS_FAIL", "REFUSED" -> ordersFail(owner);
+            case "FAILED_HEDGES", "HEDGE_PAUSED" ->
+                owner.trade(state).stream()
+                        .map(Owner::shardId)
+                        .anyMatch(id -> troubledShards.contains(id) || failedNs.containsKey(id));
+            case "BLOCKED" ->
+                ordersFail(owner)
+                        || owner.orders(state).anyMatch(each -> each.terms().type() == OrderType.STOP_LIMIT);
+            case "RESTORE", "RECOVERY", "UNOWNED", "UNOWNED_POSITION" -> hasLostRecords;
+            case "KILLED",
+                    "HALTED",
+                    "REDUCING",
+                    "REDUCE_ONLY",
+                    "RESTRICTED",
+                    "DIFFERENCE",
+                    "DRAWDOWN",
+                    "DAILY_LOSS",
+                    "DAILY_LOSS_UNTIL_MIDNIGHT" -> isRestricted(owner, state) || isTroubled(owner);
+            case "BELOW_MINIMUM" ->
+                Math.abs(evidence.lots(owner)) < 2 * evidence.minLots(owner)
+                        || owner.orders(state).anyMatch(each -> each.leavesLots() < 2 * evidence.minLots(owner));
+            case "BALANCE", "MARGIN", "LIQUIDATION_DISTANCE" -> lacksFunds(owner, state);
+            // Other checks follow the commands and requests that these causes report.
+            case "CANCELLED",
+                    "SUSPENDED",
+                    "STOPPED",
+                    "PAUSED",
+                    "EXITING",
+                    "FAULTED",
+                    "BOT_OFFLINE",
+                    "BOT_CATCHING_UP",
+                    "LEVERAGE",
+                    "LEVERAGE_DIFFERS",
+                    "SHARED_LEVERAGE",
+                    "SHARED_BACKSTOP",
+                    "SELF_TRADE",
+                    "QUANTITY_BELOW_MINIMUM",
+                    "NOTIONAL_BELOW_MINIMUM" -> true;
+            default -> hasLimit(owner, state, limitOf(notice.cause()));
+        };
+    }
+
+    private static @Nullable RiskLimit limitOf(String cause) {
+        return switch (cause) {
+            case "QUANTITY_ABOVE_MAXIMUM" -> RiskLimit.MAX_ORDER_LOTS;
+            case "NOTIONAL_ABOVE_MAXIMUM" -> RiskLimit.MAX_ORDER_NOTIONAL_UNITS;
+            case "POSITION_LIMIT" -> RiskLimit.MAX_POSITION_LOTS;
+            case "PRICE_COLLAR" -> RiskLimit.PRICE_COLLAR_PPM;
+            case "ORDER_RATE" -> RiskLimit.ORDERS_PER_WINDOW;
+            case "CANCEL_RATE" -> RiskLimit.CANCELS_PER_WINDOW;
+            case "OPEN_ORDERS" -> RiskLimit.OPEN_ORDERS;
+            case "DUPLICATE_ORDER" -> RiskLimit.DUPLICATE_WINDOW_NS;
+            case "GROSS_EXPOSURE" -> RiskLimit.GROSS_EXPOSURE_UNITS;
+            case "NET_EXPOSURE" -> RiskLimit.NET_EXPOSURE_UNITS;
+            case "FUNDS" -> RiskLimit.FUNDS_UNITS;
+            case "NO_BUDGET" -> RiskLimit.BUDGET_LIFETIME_NS;
+            case "LEVERAGE_LIMIT" -> RiskLimit.MAX_LEVERAGE;
+            default -> null;
+        };
+    }
+
+    private static boolean hasLimit(Owner owner, EngineState state, @Nullable RiskLimit limit) {
+        return limit != null
+                && limit.tightestOf(state.scopes().of(owner.shard(state), owner.strategyId())) != RiskLimit.NONE;
+    }
+
+    /** Whether the account's free USDT, by the venue's ledger, could not pay for twice the target in full. Isolated margin is always tight. */
+    private boolean lacksFunds(Owner owner, EngineState state) {
+        final TradedMarket market = evidence.market(owner);
+        final ModelledVenue venue = evidence.world().venue(market);
+        final HedgedPosition hedge = owner.hedge(state);
+        if (hedge == null
+                || hedge.hedgesFills()
+                || isTroubled(owner)
+                || (market.isSpot() && evidence.lots(owner) > 0 && hedge.targetLots() == 0)) {
+            return true;
+        }
+        final long neededUnits = market.valueUnits(
+                evidence.ticks(owner), Math.abs(hedge.targetLots()) + Math.abs(evidence.imbalanceLots(hedge)));
+        final long heldUnits = evidence.markets().ofAccount(market.accountId()).stream()
+                .mapToLong(each -> each.valueUnits(
+                        evidence.world().market().bidTicks(each.id()),
+                        Math.abs(
+                                venue.account(each).holding(venue.listing(each)).positionLots())))
+                .sum();
+        return venue.freeUnits(market) < 2 * neededUnits + (market.isSpot() ? 0 : heldUnits)
+                || venue.account(market).settings().isIsolated(venue.listing(market))
+                || hasLimit(owner, state, RiskLimit.MARGIN_USE_PPM)
+                || hasLimit(owner, state, RiskLimit.LIQUIDATION_DISTANCE_PPM);
+    }
+}

@@ -1,0 +1,175 @@
+package io.lockstep.simulation.harm;
+
+import io.lockstep.codecs.log.StrategyCommandDecoder;
+import io.lockstep.codecs.log.TradeCloseRequestedDecoder;
+import io.lockstep.codecs.outbox.PlaceOrderDecoder;
+import io.lockstep.simulation.programs.Decision;
+import io.lockstep.simulation.world.Checker;
+import io.lockstep.simulation.world.ModelledVenue;
+import io.lockstep.simulation.world.TradedMarket;
+import io.lockstep.simulation.world.VirtualTime;
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.bot.IntentKind;
+import io.lockstep.statemachine.engine.hedge.HedgeSetting;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
+import io.lockstep.statemachine.engine.order.HedgeRole;
+import io.lockstep.statemachine.engine.order.OrderRole;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import io.lockstep.statemachine.engine.protection.BlockedLegs;
+import io.lockstep.statemachine.engine.risk.StateCause;
+import io.lockstep.statemachine.headline.HedgeFigures;
+import io.lockstep.venue.exchange.account.PaperAccount;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** No hedge stays one-sided, the cell itself makes none one-sided, and a hedged position leaves before its liquidation. */
+final class HedgeWatch {
+    /** The manual gives the first leg this long to restore the balance before the alert. */
+    private static final long RESTORE_NS = 5 * VirtualTime.SECOND;
+
+    /** An order that was sent before a leg was reported as down has ended after this time. */
+    private static final long IN_FLIGHT_NS = 3 * VirtualTime.SECOND;
+
+    private final Evidence evidence;
+    private final Deadlines deadlines;
+    private final Disturbances disturbances;
+
+    /** Since when the cell has reported that a leg cannot trade. */
+    private final Map<Owner, Long> downSinceNs = new HashMap<>();
+
+    /** Those whose legs an operator or the owner has asked to close one by one. */
+    private final Set<Integer> closedByRequest = new HashSet<>();
+
+    HedgeWatch(Evidence evidence, Deadlines deadlines, Disturbances disturbances) {
+        this.evidence = evidence;
+        this.deadlines = deadlines;
+        this.disturbances = disturbances;
+    }
+
+    void onDecision(Decision decision) {
+        if (decision.intents().stream()
+                .anyMatch(each -> !each.hedges()
+                        && each.kind() != IntentKind.HEDGE_SETTING
+                        && each.kind() != IntentKind.STOP_LOSS)) {
+            closedByRequest.add(decision.ownerId());
+        }
+    }
+
+    void onStep(Step step) {
+        step.onInput(new TradeCloseRequestedDecoder(), close -> closedByRequest.add(close.strategyId()));
+        step.onInput(new StrategyCommandDecoder(), command -> {
+            if (command.action() == io.lockstep.codecs.log.StrategyAction.FORCE_EXIT) {
+                closedByRequest.add(command.strategyId());
+            }
+        });
+        step.onOutputs(new PlaceOrderDecoder(), place -> {
+            final SyntheticOrder order = step.state().orders().find(place.orderId());
+            if (order != null && step.isChecked()) {
+                checkOrder(order, step.state());
+            }
+        });
+    }
+
+    /** A stop closes its own leg at any cost. A slice, and the close after a loss limit, wait for both legs. */
+    private void checkOrder(SyntheticOrder order, EngineState state) {
+        final Owner owner = new Owner(order.shard().shardId(), order.ownerId());
+        final HedgedPosition position = owner.hedge(state);
+        if (position == null || !(order.hedgeRole() == HedgeRole.SLICE || isCloseOnLoss(order, owner, state))) {
+            return;
+        }
+        final long imbalance = evidence.imbalanceLots(position);
+        final boolean widens = Math.abs(imbalance + order.side().sign() * order.leavesLots())
+                > Math.max(Math.abs(imbalance), evidence.toleratedLots(position));
+        if (widens
+                && owner.trade(state).stream()
+                        .anyMatch(each -> !each.equals(owner)
+                                && isDown(each, state)
+                                && evidence.nowNs() - downSinceNs.getOrDefault(each, Long.MAX_VALUE) > IN_FLIGHT_NS)) {
+            evidence.fail(
+                    Checker.HEDGED,
+                    owner + " trades alone with order " + order.orderId()
+                            + ", although the other leg is reported as down");
+        }
+    }
+
+    private static boolean isDown(Owner leg, EngineState state) {
+        return BlockedLegs.reason(state, leg.strategyId(), leg.shard(state)) != RejectReason.NONE;
+    }
+
+    private boolean isCloseOnLoss(SyntheticOrder order, Owner owner, EngineState state) {
+        final PortfolioLeg leg = order.shard().owners().find(owner.strategyId());
+        return order.role() == OrderRole.CLOSE
+                && !closedByRequest.contains(owner.strategyId())
+                && (leg == null || leg.target().isForcedOut())
+                && Stream.of(state.scopes().of(order.shard(), owner.strategyId()))
+                        .anyMatch(each -> each.cause() == StateCause.DAILY_LOSS || each.cause() == StateCause.DRAWDOWN);
+    }
+
+    void review(EngineState state) {
+        for (HedgedPosition position : HedgeFigures.positions(state)) {
+            final Owner first = Owner.of(position, position.first());
+            if (Math.abs(evidence.imbalanceLots(position)) > evidence.toleratedLots(position)) {
+                deadlines.report(
+                        new Deadlines.Harm(Checker.HEDGED, first, "stays one-sided", evidence.lots(first)),
+                        position.get(HedgeSetting.GIVE_UP_NS) + RESTORE_NS,
+                        EnumSet.of(Notice.Kind.UNHEDGED),
+                        state);
+            }
+            first.trade(state).forEach(leg -> review(position, leg, state));
+        }
+    }
+
+    private void review(HedgedPosition position, Owner leg, EngineState state) {
+        if (!isDown(leg, state)) {
+            downSinceNs.remove(leg);
+        } else {
+            downSinceNs.putIfAbsent(leg, evidence.nowNs());
+        }
+        final double distance = distance(leg);
+        final double guarded = position.get(HedgeSetting.LEAVE_AT_PPM) / 1e6;
+        if (distance < 2 * guarded + 0.01) { // the cell's estimate may be more cautious
+            disturbances.note(leg, state);
+        }
+        if (distance < 0.8 * guarded && evidence.side(leg) != 0) {
+            deadlines.report(
+                    new Deadlines.Harm(Checker.GUARDED, leg, "stays near its liquidation", evidence.lots(leg)),
+                    2 * position.get(HedgeSetting.RETRY_NS),
+                    EnumSet.of(Notice.Kind.UNHEDGED, Notice.Kind.HEDGE_WAITS, Notice.Kind.UNPROTECTED),
+                    state);
+        }
+    }
+
+    /** By the venue's ledger: the move of the leg's price, or of all prices together, that liquidates it. Infinite if closing the leg would not help. */
+    private double distance(Owner leg) {
+        final TradedMarket market = evidence.market(leg);
+        final ModelledVenue venue = evidence.world().venue(market);
+        final PaperAccount account = venue.account(market);
+        final io.lockstep.venue.exchange.account.Holding holding = account.holding(venue.listing(market));
+        final int side = Long.signum(evidence.lots(leg));
+        if (market.isSpot() || side * holding.positionLots() <= 0) {
+            return Double.POSITIVE_INFINITY;
+        }
+        final long ticks = venue.exchange()
+                .margins()
+                .liquidationTicks(account, holding.held().getFirst());
+        final double alone = ticks <= 0 ? Double.POSITIVE_INFINITY : side * (1 - (double) ticks / evidence.ticks(leg));
+        long netUnits = 0;
+        for (TradedMarket each : evidence.markets().ofAccount(market.accountId())) {
+            final long lots = account.holding(venue.listing(each)).positionLots();
+            if (lots != 0 && account.settings().isIsolated(venue.listing(each))) {
+                return alone;
+            }
+            netUnits += each.valueUnits(evidence.world().market().bidTicks(each.id()), lots);
+        }
+        final var margin = venue.exchange().margins().margin(account, "USDT");
+        return side * netUnits <= 0
+                ? alone
+                : Math.min(alone, (double) (margin.balanceUnits() - margin.maintenanceUnits()) / Math.abs(netUnits));
+    }
+}

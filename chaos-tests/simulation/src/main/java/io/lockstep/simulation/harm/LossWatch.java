@@ -1,0 +1,181 @@
+package io.lockstep.simulation.harm;
+
+import io.lockstep.codecs.outbox.StateCause;
+import io.lockstep.codecs.outbox.TradingStateChangedDecoder;
+import io.lockstep.simulation.world.Checker;
+import io.lockstep.simulation.world.TradedMarket;
+import io.lockstep.simulation.world.VirtualTime;
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.risk.Portfolio;
+import io.lockstep.statemachine.engine.risk.RiskLimit;
+import io.lockstep.statemachine.engine.risk.RiskScope;
+import io.lockstep.statemachine.engine.risk.Scope;
+import io.lockstep.statemachine.engine.risk.TradingState;
+import io.lockstep.statemachine.headline.HedgeFigures;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/**
+ * Checks {@link Checker#LIMITED} with the cash flows that {@link PnlWatch} has counted. Losses are reviewed once a second from the first limit on.
+ * The legs of a hedged position are worth the coin's latest price at either exchange.
+ */
+final class LossWatch {
+    private static final long ROUNDING_UNITS = 1_000;
+
+    /** Two markets of a coin differ by less than this part of the price. */
+    private static final long BASIS_DIVISOR = 600;
+
+    /** The cell takes up to this many seconds to replace a silent leg's price, or to confirm a basis. */
+    private static final int ESTIMATE_REVIEWS = 6;
+
+    private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
+
+    private record Key(Scope kind, int id) {}
+
+    private record Range(long min, long max) {
+        static final Range ZERO = new Range(0, 0);
+
+        Range plus(long one, long other) {
+            return new Range(min + Math.min(one, other), max + Math.max(one, other));
+        }
+
+        Range less(Range other) {
+            return new Range(min - other.max, max - other.min);
+        }
+
+        Range orHigher(Range other) {
+            return new Range(Math.max(min, other.min), Math.max(max, other.max));
+        }
+    }
+
+    private record Baseline(long day, Range start, Range peak) {}
+
+    private final Evidence evidence;
+    private final Map<Key, Baseline> baselines = new HashMap<>();
+    private final Map<List<?>, Integer> missedReviews = new HashMap<>();
+    private long reviewNs = Long.MAX_VALUE;
+
+    LossWatch(Evidence evidence) {
+        this.evidence = evidence;
+    }
+
+    boolean isDue(EngineState state) {
+        return state.clock().nowNs() >= reviewNs;
+    }
+
+    void onStep(Step step) {
+        final boolean isDue = isDue(step.state());
+        final Slots<RiskScope> scopes = step.state().scopes().all();
+        for (int i = 0; i < scopes.end(); i++) {
+            final RiskScope scope = scopes.get(i);
+            final boolean isReviewed = scope.limits().has(RiskLimit.DAILY_LOSS_UNITS)
+                    || scope.limits().has(RiskLimit.DRAWDOWN_UNITS)
+                    || scope.limits().has(RiskLimit.BUDGET_LIFETIME_NS);
+            if (!step.isChecked() && scope.day() != RiskScope.NO_DAY) {
+                adopt(scope, step.state());
+            } else if (isDue && isReviewed) {
+                review(scope, step);
+            }
+            if (isDue || (isReviewed && reviewNs == Long.MAX_VALUE)) {
+                reviewNs = step.state().clock().nowNs() + VirtualTime.SECOND;
+            }
+        }
+    }
+
+    /** The losses that an earlier behaviour level has counted continue to count. */
+    private void adopt(RiskScope scope, EngineState state) {
+        final long reportedUnits = new Portfolio(state).profitUnits(scope, true);
+        final Range pnl = pnl(scope, state).plus(-reportedUnits, -reportedUnits);
+        baselines.put(
+                new Key(scope.kind(), scope.id()),
+                new Baseline(
+                        scope.day(),
+                        pnl.plus(scope.dayStartUnits(), scope.dayStartUnits()),
+                        pnl.plus(scope.peakUnits(), scope.peakUnits())));
+    }
+
+    private void review(RiskScope scope, Step step) {
+        final Range pnl = pnl(scope, step.state());
+        final long day = step.state().clock().nowNs() / DAY_NS;
+        final Baseline baseline = baselines.merge(
+                new Key(scope.kind(), scope.id()),
+                new Baseline(day, pnl, pnl),
+                (old, _) -> new Baseline(day, day == old.day ? old.start : pnl, old.peak.orHigher(pnl)));
+        check(scope, RiskLimit.DAILY_LOSS_UNITS, StateCause.DAILY_LOSS, baseline.start.less(pnl), step);
+        check(scope, RiskLimit.DRAWDOWN_UNITS, StateCause.DRAWDOWN, baseline.peak.less(pnl), step);
+    }
+
+    private void check(RiskScope scope, RiskLimit limit, StateCause cause, Range loss, Step step) {
+        final long maxUnits = scope.limits().has(limit) ? scope.limits().of(limit) : Long.MAX_VALUE;
+        final boolean hasTripped = step.output(
+                        new TradingStateChangedDecoder(),
+                        each -> each.cause() == cause
+                                && each.scopeKind().name().equals(scope.kind().name())
+                                && each.scopeId() == scope.id())
+                .isPresent();
+        final boolean isMissed = loss.min - ROUNDING_UNITS > maxUnits && scope.state() != TradingState.HALTED;
+        final int misses = missedReviews.merge(
+                List.of(new Key(scope.kind(), scope.id()), limit), isMissed ? 1 : 0, (old, one) -> one * (old + 1));
+        if (hasTripped
+                ? loss.max + ROUNDING_UNITS < maxUnits
+                : misses > (loss.min == loss.max ? 0 : ESTIMATE_REVIEWS)) {
+            evidence.fail(
+                    Checker.LIMITED,
+                    scope.kind() + " " + scope.id() + (hasTripped ? " is halted" : " trades on") + " after a loss of "
+                            + (hasTripped ? loss.max : loss.min) + ", although " + limit + " is " + maxUnits);
+        }
+    }
+
+    private Range pnl(RiskScope scope, EngineState state) {
+        final Predicate<Owner> isInScope = each -> each.isIn(scope.kind(), scope.id(), evidence.markets());
+        Range sum = Range.ZERO;
+        for (Owner owner : evidence.pnl().owners()) {
+            if (isInScope.test(owner)) {
+                sum = addValue(
+                        sum.plus(evidence.pnl().cashUnits(owner), evidence.pnl().cashUnits(owner)),
+                        owner,
+                        isInScope,
+                        state);
+            }
+        }
+        return sum;
+    }
+
+    /**
+     * What a partner does not offset within the scope may also have its own mark price, which follows a jump a second later. The estimate of a
+     * hedged leg applies to every position in its instrument.
+     */
+    private Range addValue(Range sum, Owner owner, Predicate<Owner> isInScope, EngineState state) {
+        final long ownTicks = PnlWatch.ticks(state, owner.shardId());
+        final Optional<Owner> latest = HedgeFigures.positions(state).stream()
+                .map(each -> Owner.of(each, each.first()).trade(state))
+                .filter(legs -> legs.stream().anyMatch(leg -> leg.shardId() == owner.shardId()))
+                .flatMap(List::stream)
+                .max(Comparator.comparingLong(leg -> leg.shard(state).book().quoteSequence()));
+        if (latest.isEmpty()) {
+            final long valueUnits = PnlWatch.value(evidence.pnl().units(owner), ownTicks);
+            return sum.plus(valueUnits, valueUnits);
+        }
+        final TradedMarket market = evidence.market(owner);
+        final long ticks = latest.get().shard(state).book().twiceMidTicks()
+                / 2
+                * market.multiple()
+                / evidence.market(latest.get()).multiple();
+        final long lots = evidence.lots(owner);
+        final long partnerLots = owner.trade(state).stream()
+                        .filter(isInScope)
+                        .mapToLong(evidence::lots)
+                        .sum()
+                - lots;
+        final long restLots = lots - Math.clamp(-partnerLots, Math.min(0, lots), Math.max(0, lots));
+        final long valueUnits = PnlWatch.value(evidence.pnl().units(owner), ticks);
+        return sum.plus(valueUnits - valueUnits / BASIS_DIVISOR, valueUnits + valueUnits / BASIS_DIVISOR)
+                .plus(0, market.valueUnits(ownTicks - ticks, restLots));
+    }
+}

@@ -1,0 +1,78 @@
+package io.lockstep.simulation.harm;
+
+import io.lockstep.codecs.outbox.FillAppliedDecoder;
+import io.lockstep.codecs.venue.TextIds;
+import io.lockstep.simulation.world.FeeCoin;
+import io.lockstep.simulation.world.Markets;
+import io.lockstep.simulation.world.ModelledVenue;
+import io.lockstep.simulation.world.TradedMarket;
+import io.lockstep.simulation.world.World;
+import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.exchange.order.PaperTrade;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.LongStream;
+
+/** The fills in the venues' ledgers, by their ids in the log. */
+public final class VenueFills {
+    /**
+     * @param feeUnits in USDT
+     * @param leverage the account's setting at that moment
+     */
+    public record Fill(long timeNs, long priceTicks, long units, long feeUnits, String feeAsset, int leverage) {}
+
+    private record Key(int exchangeIndex, long tradeId) {}
+
+    private final Markets markets;
+    private final Map<Key, Fill> fills = new HashMap<>();
+
+    public VenueFills(World world) {
+        markets = world.markets();
+        for (ModelledVenue venue : world.venues()) {
+            venue.exchange().listen(execution -> {
+                final PaperTrade trade = execution.trade();
+                final Listing listing = execution.order().listing();
+                if (trade != null) {
+                    add(
+                            markets.get(listing.instrumentId()),
+                            trade,
+                            venue.exchange()
+                                    .account(execution.order().account())
+                                    .settings()
+                                    .leverage(listing));
+                }
+            });
+        }
+    }
+
+    private void add(TradedMarket market, PaperTrade trade, int leverage) {
+        final long feeUnits = switch (trade.feeAsset()) {
+            case "USDT" -> trade.feeUnits();
+            case FeeCoin.ASSET -> trade.feeUnits() * FeeCoin.PRICE_USDT;
+            default -> PnlWatch.value(trade.feeUnits(), trade.priceTicks());
+        };
+        final Fill fill = new Fill(
+                trade.timeNs(),
+                trade.priceTicks(),
+                trade.quantityLots() * market.unitsPerLot(),
+                feeUnits,
+                trade.feeAsset(),
+                leverage);
+        final byte[] name = Long.toString(trade.tradeId()).getBytes(StandardCharsets.US_ASCII);
+        // OKX negates the id of a liquidation, and Bybit has text ids.
+        LongStream.of(
+                        trade.tradeId(),
+                        -trade.tradeId(),
+                        TextIds.number(UUID.nameUUIDFromBytes(name).toString()))
+                .forEach(id -> fills.put(new Key(market.exchangeIndex(), id), fill));
+    }
+
+    public Fill of(FillAppliedDecoder applied) {
+        return Objects.requireNonNull(
+                fills.get(new Key(markets.get(applied.shardId()).exchangeIndex(), applied.tradeId())),
+                "the venue's ledger lacks a fill of the log");
+    }
+}
