@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Converts a table of a result for a page, with its numbers rounded for reading. The CSV files have the exact values. */
 public final class RoundedTable {
     private static final int MAX_ROWS = 500;
-    private static final Set<String> TIMES = Set.of("entry", "exit", "time");
+    private static final Set<String> TIMES = Set.of("guarded", "liquidated", "entry", "exit", "time");
     private static final Set<String> PNL =
             Set.of("profit", "realised", "unrealised", "closed", "open", "funding", "expectancy");
     private static final Map<String, String> HEADINGS = Map.of(

@@ -105,7 +105,7 @@ public final class PnlMain implements Callable<Integer> {
                 .filter(each -> isWanted(each.getKey().day()))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         final PrintWriter out = spec.commandLine().getOut();
-        final ProfitTables tables = new ProfitTables(profits, pnl.firstNs(), pnl.lastNs());
+        final ProfitTables tables = new ProfitTables(profits, pnl.estimatedShards(), pnl.firstNs(), pnl.lastNs());
         if (isJson) {
             out.println(tables.json());
         } else {

@@ -13,9 +13,13 @@ import io.lockstep.events.stream.EventListener;
 import io.lockstep.events.stream.EventStream;
 import io.lockstep.events.stream.EventStreamException;
 import io.lockstep.events.stream.StreamStart;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.Slots;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Attributes the PnL of a whole log. It replays only what follows the sums in a {@link PnlCache}. */
@@ -75,6 +79,20 @@ final class PnlReplay implements EventListener {
 
     Map<PnlKey, Pnl> totals() {
         return attribution.totals();
+    }
+
+    /** The shards whose open positions are valued by the other leg of a hedged position. */
+    List<String> estimatedShards() {
+        if (context == null) {
+            return List.of();
+        }
+        final Slots<Shard> shards = context.state().shards();
+        return IntStream.range(0, shards.end())
+                .filter(id -> shards.find(id) != null
+                        && shards.get(id).position().units() != 0
+                        && shards.get(id).book().isEstimated())
+                .mapToObj(context.names()::shard)
+                .toList();
     }
 
     /** The time of the log's first entry. */

@@ -30,11 +30,13 @@ final class ProfitTables {
     }
 
     private final Map<PnlKey, Pnl> profits;
+    private final List<String> estimatedShards;
     private final String from;
     private final String to;
 
-    ProfitTables(Map<PnlKey, Pnl> profits, long firstNs, long lastNs) {
+    ProfitTables(Map<PnlKey, Pnl> profits, List<String> estimatedShards, long firstNs, long lastNs) {
         this.profits = profits;
+        this.estimatedShards = estimatedShards;
         from = minute(firstNs);
         to = minute(lastNs);
     }
@@ -75,6 +77,11 @@ final class ProfitTables {
             out.println();
             align(table, out);
         });
+        if (!estimatedShards.isEmpty()) {
+            out.println();
+            out.println("Estimated from the other leg of a hedged position, for lack of quotes: "
+                    + String.join(", ", estimatedShards));
+        }
     }
 
     private static void align(List<List<String>> table, PrintWriter out) {
@@ -114,6 +121,7 @@ final class ProfitTables {
                 rows(group).entrySet().stream()
                         .map(row -> jsonRow(name, row.getKey(), row.getValue()))
                         .toList()));
+        report.put("estimatedShards", estimatedShards);
         return JsonOutput.of(report);
     }
 

@@ -118,12 +118,12 @@ public final class StateView {
     private Part position(Shard shard) {
         final int shardId = shard.shardId();
         final var position = shard.position();
-        final long twiceMidTicks = shard.book().twiceMidTicks();
-        final boolean isValued = position.units() != 0 && twiceMidTicks > 0;
+        final long ticks = shard.book().reportedTicks();
+        final boolean isValued = position.units() != 0 && ticks > 0;
         return Part.of(names.shard(shardId))
                 .with("quantity", names.position(shardId, position.units()))
                 .with("cost", units(position.costUnits()))
-                .with("open", isValued ? units(position.unrealisedUnits(shard.instrument(), twiceMidTicks / 2)) : null)
+                .with("open", isValued ? units(position.unrealisedUnits(shard.instrument(), ticks)) : null)
                 .with("realised", units(position.realisedUnits()))
                 .with("fees", units(ThirdAssetFees.allInSettlement(state, shard)))
                 .with(

@@ -225,7 +225,7 @@ final class ShardRecord {
     }
 
     long midTicks() {
-        return shard.book().twiceMidTicks() / 2;
+        return shard.book().reportedTicks();
     }
 
     /** In this period. */

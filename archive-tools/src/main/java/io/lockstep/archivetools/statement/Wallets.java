@@ -105,7 +105,7 @@ final class Wallets {
                     && book.twiceMidTicks() > 0
                     && book.instrument().baseAsset().equals(asset)
                     && book.instrument().quoteAsset().equals(inAsset)) {
-                return EngineUnits.price(book.instrument(), book.twiceMidTicks() / 2);
+                return EngineUnits.price(book.instrument(), book.reportedTicks());
             }
         }
         return BigDecimal.ZERO;

@@ -36,7 +36,6 @@ import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.risk.TradingState;
-import io.lockstep.statemachine.engine.risk.Valuation;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.headline.Obstacles;
 import io.lockstep.statemachine.headline.ShardWarning;
@@ -163,7 +162,7 @@ final class EngineSample {
         add(ORDERS_IN_DOUBT, shard.inDoubt(), name);
         warnings.of(shard).forEach(each -> add(TradingGauge.SHARD_WARNING, 1, name, each.name()));
 
-        final long ticks = shard.book().lastValuationTicks(state.clock().nowNs(), Valuation.STALE_AFTER_NS);
+        final long ticks = state.valuation().lastTicks(shard.book());
         final boolean isPriceMissing = ticks == 0 && position.units() != 0;
         final String asset = names.asset(instrument.settleAssetId());
         addPnl(name, asset, "realised", position.realisedUnits());

@@ -209,8 +209,8 @@ public final class CellObserver implements AutoCloseable {
         final Names names = new Names(state);
         final Instrument instrument = shard.instrument();
         final Position position = shard.position();
-        final long mid = shard.book().twiceMidTicks() / 2;
-        final long unrealised = position.unrealisedUnits(instrument, mid);
+        final long unrealised =
+                position.unrealisedUnits(instrument, shard.book().reportedTicks());
         final String unpriced = ThirdAssetFees.unpricedText(state, shard);
         return new CellView.ShardView(
                 names.shard(shard.shardId()),

@@ -44,6 +44,7 @@ public record HedgeFigures(
      * @param asset the settlement asset
      * @param funding what the owner has received on this shard
      * @param fundingRate for one interval; null without funding
+     * @param estimatedPrice the price at which it is valued while it has no quotes; otherwise null
      */
     public record Leg(
             String shard,
@@ -52,7 +53,8 @@ public record HedgeFigures(
             BigDecimal funding,
             @Nullable BigDecimal fundingRate,
             @Nullable BigDecimal fundingIntervalSeconds,
-            @Nullable BigDecimal liquidationDistance) {}
+            @Nullable BigDecimal liquidationDistance,
+            @Nullable BigDecimal estimatedPrice) {}
 
     public static List<HedgedPosition> positions(EngineState state) {
         final Slots<HedgedPosition> all = Hedges.list(state.shards());
@@ -97,7 +99,12 @@ public record HedgeFigures(
                 decimal(shard.owners().get(position.ownerId()).view().fundingUnits(), -Instrument.UNIT_EXPONENT),
                 hasRate ? decimal(shard.book().fundingRatePpb(), NANO_SCALE) : null,
                 hasRate ? decimal(intervalNs, NANO_SCALE) : null,
-                distancePpm == Long.MAX_VALUE ? null : decimal(distancePpm, PPM_SCALE));
+                distancePpm == Long.MAX_VALUE ? null : decimal(distancePpm, PPM_SCALE),
+                shard.book().isEstimated()
+                        ? decimal(
+                                shard.book().reportedTicks(),
+                                -shard.instrument().priceExponent())
+                        : null);
     }
 
     static BigDecimal imbalance(HedgedPosition position) {
@@ -123,7 +130,7 @@ public record HedgeFigures(
     private static BigDecimal twiceCoinPrice(Shard shard) {
         final Book book = shard.book();
         return BigDecimal.valueOf(
-                        book.bidTicks() > 0 && book.askTicks() > 0 ? book.twiceMidTicks() : 0,
+                        book.isEstimated() ? 2 * book.reportedTicks() : book.twiceMidTicks(),
                         -shard.instrument().priceExponent())
                 .divide(
                         BigDecimal.valueOf(

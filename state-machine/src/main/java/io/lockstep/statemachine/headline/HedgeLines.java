@@ -52,7 +52,11 @@ public final class HedgeLines {
                         : ", funding earned " + rounded(leg.funding(), 4) + " " + leg.asset())
                 + (leg.liquidationDistance() == null
                         ? ""
-                        : ", " + percent(leg.liquidationDistance(), 1) + " from liquidation");
+                        : ", " + percent(leg.liquidationDistance(), 1) + " from liquidation")
+                + (leg.estimatedPrice() == null
+                        ? ""
+                        : ", no quotes: valued at an estimated "
+                                + leg.estimatedPrice().toPlainString());
     }
 
     private static String percent(BigDecimal ratio, int decimals) {

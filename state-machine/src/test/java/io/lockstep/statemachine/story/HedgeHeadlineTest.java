@@ -8,12 +8,14 @@ import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.risk.Margins;
 import io.lockstep.statemachine.headline.Headline;
 import io.lockstep.statemachine.headline.HedgeFigures;
+import io.lockstep.statemachine.headline.HedgeLines;
 import io.lockstep.statemachine.headline.HedgeProblem;
 import io.lockstep.statemachine.headline.MarginNeed;
 import io.lockstep.statemachine.headline.NetPosition;
 import io.lockstep.statemachine.headline.ShardWarning;
 import io.lockstep.statemachine.headline.TradingStatus;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -136,6 +138,26 @@ final class HedgeHeadlineTest {
         assertThat(figures.second().funding()).isEqualByComparingTo("0.5");
         assertThat(figures.second().fundingRate()).isEqualByComparingTo("0.0001");
         assertThat(NetPosition.of(state())).containsExactly(new NetPosition("BTC", BigDecimal.ZERO));
+    }
+
+    @Test
+    void shouldShowALegWithoutQuotesAsAnEstimate() {
+        run(OPEN + "time +5s; quote 0 50@89 50@91");
+        assertThat(HedgeFigures.of(state()).getFirst().second().estimatedPrice())
+                .isNull();
+
+        run("time +1s; quote 0 50@89 50@91");
+        assertThat(HedgeFigures.of(state()).getFirst().basis()).isZero();
+        assertThat(HedgeLines.of(List.of(), HedgeFigures.of(state())).getLast())
+                .endsWith("no quotes: valued at an estimated 90");
+
+        run("time +1s; mark 1 91");
+        assertThat(HedgeFigures.of(state()).getFirst().second().estimatedPrice())
+                .isEqualByComparingTo("91");
+
+        run("quote 1 50@90 50@92");
+        assertThat(HedgeFigures.of(state()).getFirst().second().estimatedPrice())
+                .isNull();
     }
 
     private void pass(int seconds) {

@@ -30,6 +30,10 @@ public record ShardPosition(
 
         @Doc("Realised PnL before fees and funding") Decimal closed,
         @Doc("Unrealised PnL at the mid price") Decimal open,
+
+        @Doc("Only for a hedged leg without quotes: the estimate that replaces its mid price") @Nullable
+        Decimal estimatedPrice,
+
         Decimal fees,
 
         @Doc("Fees in third assets that have no price, and are not included in fees")

@@ -90,7 +90,7 @@ record AccountValue(String asset, long units, List<String> unpriced, List<Intege
             return Money.OVERFLOW;
         }
         final long ticks = book.twiceMidTicks() > 0
-                ? book.twiceMidTicks() / 2
+                ? book.reportedTicks()
                 : book.lastValuationTicks(state.clock().nowNs(), Valuation.STALE_AFTER_NS);
         final BigInteger parts = units.abs().divide(PART_UNITS).add(BigInteger.ONE);
         final long partValue = ticks == 0

@@ -80,6 +80,9 @@ public final class Accounts {
                 instrument.settleAsset(),
                 Decimal.money(position.realisedUnits()),
                 Decimal.money(open),
+                position.units() != 0 && shard.book().isEstimated()
+                        ? Decimal.price(instrument, shard.book().reportedTicks())
+                        : null,
                 Decimal.money(fees),
                 unpriced,
                 Decimal.money(position.fundingUnits()),

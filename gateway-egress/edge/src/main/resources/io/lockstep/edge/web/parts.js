@@ -47,6 +47,11 @@ export function State({ state, text }) {
   return html`<span class="state ${kind}">${text ?? STATE_NAMES[state] ?? words(state)}</span>`;
 }
 
+/** @param {{price: string | undefined}} props the price at which a hedged leg without quotes is valued */
+export function Estimate({ price }) {
+  return price !== undefined && html`<small title="No quotes: valued at ${exact(price)}, from the other leg's price and the last basis">estimate</small>`;
+}
+
 /** @param {{value: string | undefined, digits?: number}} props money that was won or lost; to the last unit under the pointer */
 export function Profit({ value, digits = 2 }) {
   const kind = ['down', '', 'up'][sign(value) + 1];

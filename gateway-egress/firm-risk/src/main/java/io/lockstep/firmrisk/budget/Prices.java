@@ -6,7 +6,6 @@ import io.lockstep.statemachine.engine.budget.BudgetLine;
 import io.lockstep.statemachine.engine.ledger.Assets;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.Instrument;
-import io.lockstep.statemachine.engine.risk.Valuation;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +39,7 @@ final class Prices {
 
     private static double lotValue(EngineState state, Book book) {
         final Instrument instrument = book.instrument();
-        final long ticks = book.lastValuationTicks(state.clock().nowNs(), Valuation.STALE_AFTER_NS);
+        final long ticks = state.valuation().lastTicks(book);
         for (long lots = LOTS; ticks > 0 && lots > 0; lots /= 1_000) {
             final long quantity = Money.multiply(lots, instrument.unitsPerLot());
             final long settled = quantity == Money.OVERFLOW ? quantity : instrument.valueUnits(ticks, quantity);

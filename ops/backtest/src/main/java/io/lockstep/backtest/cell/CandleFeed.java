@@ -27,6 +27,7 @@ final class CandleFeed {
     private final CandleSplitter splitter;
     private boolean hasBars;
     private long ambiguousCandles;
+    private boolean hasPlayed;
 
     /** @param settle delivers all pending requests and reports */
     CandleFeed(
@@ -66,6 +67,10 @@ final class CandleFeed {
         return splitter;
     }
 
+    boolean hasPlayed() {
+        return hasPlayed;
+    }
+
     long ambiguousCandles() {
         return ambiguousCandles;
     }
@@ -91,6 +96,7 @@ final class CandleFeed {
         for (int i = 0; i < candles.size(); i++) {
             final TickCandle candle = candles.get(i);
             final SimulatedInstrument instrument = instrument(candle);
+            hasPlayed = true;
             instrument.candleLengthNs(candle.movesPrice() ? candle.closeNs() - candle.openNs() : 0);
             instrument.margin().onMarkCandle(candle.marks());
         }

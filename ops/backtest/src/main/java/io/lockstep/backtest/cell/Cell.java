@@ -63,6 +63,10 @@ public interface Cell {
         return 0;
     }
 
+    default boolean hasPlayedCandles() {
+        return false;
+    }
+
     /** How often the venue liquidated a position, in whole or in part. */
     default long liquidations() {
         return 0;

@@ -245,6 +245,11 @@ public final class PaperCell implements Cell {
     }
 
     @Override
+    public boolean hasPlayedCandles() {
+        return candles.hasPlayed();
+    }
+
+    @Override
     public ExitRange exitRange(int instrumentId) {
         return candles.exitRange(instrumentId);
     }

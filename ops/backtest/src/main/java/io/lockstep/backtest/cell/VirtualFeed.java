@@ -146,11 +146,13 @@ final class VirtualFeed implements MarketData {
     public void mark(
             long receiveTimeNs,
             int instrumentId,
-            long markTicks,
+            long givenTicks,
             long indexTicks,
             long fundingRatePpb,
             long nextFundingNs) {
         final SimulatedInstrument instrument = instruments.find(instrumentId);
+        final long markTicks =
+                instrument == null || indexTicks != 0 ? givenTicks : markOrEstimate(instrument, givenTicks);
         if (instrument != null) {
             venue(instrument).mark(receiveTimeNs, instrumentId, markTicks, indexTicks, fundingRatePpb, nextFundingNs);
             instrument.margin().onMark(log.nowNs(), markTicks);
@@ -158,6 +160,14 @@ final class VirtualFeed implements MarketData {
         }
         engine.mark(receiveTimeNs, instrumentId, markTicks, indexTicks, fundingRatePpb, nextFundingNs);
         send();
+    }
+
+    /** A funding rate comes with the last known price as its mark. For a hedged leg whose data has stopped, that is no new price. */
+    private static long markOrEstimate(SimulatedInstrument instrument, long markTicks) {
+        final Book book = instrument.engineBook();
+        return book.isEstimated() && markTicks == instrument.toVenue(book.bidTicks(), -1)
+                ? instrument.toVenue(book.reportedTicks(), -1)
+                : markTicks;
     }
 
     /** Exchanges change a contract's interval between 1 and 8 hours, and a live feed then defines the instrument again. */

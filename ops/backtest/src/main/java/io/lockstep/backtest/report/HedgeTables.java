@@ -60,7 +60,7 @@ public final class HedgeTables {
     public static Table trades(List<HedgedTrade> trades) {
         return Tables.table(
                 "strategy first second entry exit coins profit fees funding entryBasisPart exitBasisPart firstFundingRate"
-                        + " secondFundingRate slippage unhedgedSeconds liquidationDistancePart",
+                        + " secondFundingRate slippage unhedgedSeconds liquidationDistancePart guarded liquidated",
                 trades,
                 HedgeTables::trade);
     }
@@ -84,7 +84,9 @@ public final class HedgeTables {
                 Tables.ratio(trade.secondFundingRate()),
                 Tables.money(totals.slippageUnits()),
                 Tables.ratio(totals.unhedgedNs() / 1e9),
-                Tables.ratio(trade.liquidationDistance()));
+                Tables.ratio(trade.liquidationDistance()),
+                trade.guard().guardedNs() == 0 ? "" : Tables.time(trade.guard().guardedNs()),
+                trade.guard().isLiquidated() ? Tables.time(trade.guard().liquidatedNs()) : "");
     }
 
     public static Table netPositions(Result result) {
@@ -106,6 +108,9 @@ public final class HedgeTables {
     static void print(Result result, PrintWriter out) {
         final List<HedgedTrades.Group> groups = result.hedges().groups();
         print("hedged", groups.stream().map(each -> line(each, result.asset())).toList(), out);
+        if (groups.stream().anyMatch(each -> Double.isFinite(each.liquidationDistance()))) {
+            PerformanceText.row("guard", result.hedges().guard().text(), out);
+        }
         if (!groups.isEmpty() && !result.hedges().netPositions().isEmpty()) {
             PerformanceText.row(
                     "net",

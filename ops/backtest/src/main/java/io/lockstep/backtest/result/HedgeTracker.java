@@ -55,6 +55,10 @@ final class HedgeTracker {
     private long sampledNs;
     private long largestUnits;
     private long nearestPpm;
+    private GuardOutcome guard = GuardOutcome.NONE;
+
+    /** The outcome before the current instant, in which a liquidation of the account may already have alarmed the guard. */
+    private GuardOutcome earlierGuard = GuardOutcome.NONE;
 
     HedgeTracker(EngineState engine, Valuation valuation, HedgedPosition position, Consumer<HedgedTrade> sink) {
         this.engine = engine;
@@ -85,7 +89,20 @@ final class HedgeTracker {
             filledNs = fill.timeNs();
             if (isOpen && fill.exitType() == ExitType.LIQUIDATION) {
                 nearestPpm = 0;
+                onLiquidation(fill);
             }
+        }
+    }
+
+    private void onLiquidation(Fill fill) {
+        if (!guard.isLiquidated()) {
+            final GuardOutcome before = guard.checkedNs() < fill.timeNs() ? guard : earlierGuard;
+            guard = new GuardOutcome(
+                    before.guardedNs(),
+                    fill.timeNs(),
+                    new ShardLabels(engine).of(fill.shardId()),
+                    before.checkedNs(),
+                    before.checkedDistance());
         }
     }
 
@@ -118,6 +135,8 @@ final class HedgeTracker {
         sampledNs = 0;
         largestUnits = 0;
         nearestPpm = Long.MAX_VALUE;
+        guard = GuardOutcome.NONE;
+        earlierGuard = GuardOutcome.NONE;
     }
 
     private void measure() {
@@ -126,12 +145,19 @@ final class HedgeTracker {
         sampledNs += elapsedNs;
         final long units = position.first().shard().owners().units(position.ownerId());
         largestUnits = Math.abs(units) > Math.abs(largestUnits) ? units : largestUnits;
+        long distancePpm = Long.MAX_VALUE;
         for (final Leg leg : legs) {
             final long intervalNs = leg.shard.instrument().fundingIntervalNs();
             leg.rateTimesNs += intervalNs == 0
                     ? 0
                     : leg.shard.book().fundingRatePpb() / 1e9 * EIGHT_HOURS_NS / intervalNs * elapsedNs;
-            nearestPpm = Math.min(nearestPpm, margins.knownDistancePpm(leg.shard));
+            distancePpm = Math.min(distancePpm, margins.knownDistancePpm(leg.shard));
+        }
+        nearestPpm = Math.min(nearestPpm, distancePpm);
+        if (distancePpm != Long.MAX_VALUE && guard.guardedNs() == 0 && !guard.isLiquidated()) {
+            earlierGuard = guard.checkedNs() < reviewedNs ? guard : earlierGuard;
+            guard = new GuardOutcome(
+                    position.isNearLiquidation() ? reviewedNs : 0, 0, "", reviewedNs, distancePpm / 1e6);
         }
     }
 
@@ -153,7 +179,8 @@ final class HedgeTracker {
                 isOpen ? HedgeFigures.basis(position) : exitBasis,
                 legs.getFirst().meanRate(),
                 legs.getLast().meanRate(),
-                nearestPpm == Long.MAX_VALUE ? Double.NaN : nearestPpm / 1e6));
+                nearestPpm == Long.MAX_VALUE ? Double.NaN : nearestPpm / 1e6,
+                guard));
         entry = null;
         for (final Leg leg : legs) {
             leg.start = leg.end;

@@ -23,7 +23,8 @@ public record HedgedTrade(
         @Nullable BigDecimal exitBasis,
         double firstFundingRate,
         double secondFundingRate,
-        double liquidationDistance) {
+        double liquidationDistance,
+        GuardOutcome guard) {
     /** Amounts are in 10^-8 of the reporting asset. The profit includes fees, funding and unrealised PnL. */
     public record Totals(
             long profitUnits,

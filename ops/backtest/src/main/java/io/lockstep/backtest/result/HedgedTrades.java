@@ -57,6 +57,7 @@ public final class HedgedTrades {
     private final Map<HedgedPosition, HedgeTracker> trackers = new LinkedHashMap<>();
     private final Map<List<String>, Group> groups = new LinkedHashMap<>();
     private final List<HedgedTrade> kept = new ArrayList<>();
+    private final GuardReport guard = new GuardReport();
     private int limit = Trades.KEPT;
     private long count;
     private List<NetPosition> netPositions = List.of();
@@ -118,9 +119,14 @@ public final class HedgedTrades {
         if (!trade.isOpen()) {
             group.closed.add(trade.totals().profitUnits(), trade.exitNs() - trade.entryNs());
         }
+        guard.add(trade);
         if (count++ < limit) {
             kept.add(trade);
         }
+    }
+
+    public GuardReport guard() {
+        return guard;
     }
 
     long count() {

@@ -163,6 +163,8 @@ public final class Measurements {
         final List<String> warnings = Notes.merge(
                 Stream.of(
                                 recorder.incidents().warnings(),
+                                recorder.hedges().guard().warning(valuation.asset(), cell.hasPlayedCandles()).stream()
+                                        .toList(),
                                 runWarnings,
                                 range.warning(valuation.asset()).stream().toList())
                         .flatMap(List::stream)

@@ -146,7 +146,7 @@ final class Valuation implements Marks {
     }
 
     private static long midTicks(Book book) {
-        return book.twiceMidTicks() / 2;
+        return book.reportedTicks();
     }
 
     @Override

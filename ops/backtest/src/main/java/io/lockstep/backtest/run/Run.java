@@ -318,9 +318,11 @@ final class Run {
             if (shard != null
                     && shard.position().lots() != 0
                     && nowNs - shard.book().updatedNs() >= longGapNs) {
-                notes.add(
-                        "the data of " + new ShardLabels(cell.engine()).of(id)
-                                + " ends early, while a position is open: it cannot be closed, and is valued at its last price");
+                notes.add("the data of " + new ShardLabels(cell.engine()).of(id)
+                        + " ends early, while a position is open: it cannot be closed, and is valued at "
+                        + (shard.book().isEstimated()
+                                ? "an estimate from the other leg of its hedged position"
+                                : "its last price"));
             }
         }
     }

@@ -21,18 +21,18 @@ public record Pnl(long realisedUnits, long unrealisedUnits, long feesUnits, long
         return new Pnl(position.realisedUnits(), unrealisedUnits(shard), position.feesUnits(), position.fundingUnits());
     }
 
-    /** At the mid price; 0 without a price. */
+    /** At the mid price, or its estimate for a hedged leg without quotes; 0 without a price. */
     public static long unrealisedUnits(Shard shard) {
         return unrealisedUnits(shard, shard.position().units(), shard.position().costUnits());
     }
 
     /** The same for any position in the shard's instrument. */
     public static long unrealisedUnits(Shard shard, long units, long costUnits) {
-        final long twiceMidTicks = shard.book().twiceMidTicks();
-        if (units == 0 || twiceMidTicks == 0) {
+        final long ticks = shard.book().reportedTicks();
+        if (units == 0 || ticks == 0) {
             return 0;
         }
-        final long valueUnits = shard.instrument().valueUnits(twiceMidTicks / 2, units);
+        final long valueUnits = shard.instrument().valueUnits(ticks, units);
         return valueUnits == Money.OVERFLOW ? Money.OVERFLOW : Money.add(valueUnits, -costUnits);
     }
 

@@ -97,10 +97,9 @@ public final class LegPrice {
         return source.valuationTicks(nowNs, staleAfterNs) > 0;
     }
 
-    /** Whether its quotes have stopped while a partner's prices go on. Reports then use {@link #ticks} in place of the mid price. */
+    /** Whether its quotes have stopped while its mark price or a partner's prices go on. Reports then use {@link #ticks} in place of the mid price. */
     boolean lacksQuotes() {
-        final LegPrice leader = leader();
-        return leader != this && isSilent(quotedNs, leader);
+        return isSilent(quotedNs, leader());
     }
 
     private boolean isSilent(long sinceNs, LegPrice leader) {

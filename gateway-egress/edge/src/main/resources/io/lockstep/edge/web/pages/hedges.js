@@ -2,7 +2,7 @@
 import { amount, exact, scopeName, sign } from '../format.js';
 import { html } from '../lib.js';
 import { cell } from '../live.js';
-import { Panel, Profit, State } from '../parts.js';
+import { Estimate, Panel, Profit, State } from '../parts.js';
 
 /** @type {Record<Api<'HedgeProblemKind'>, string>} */
 const PROBLEMS = { UNHEDGED: 'Unhedged', EXIT_BLOCKED: 'Exit blocked', PAUSED: 'Paused', BLOCKED: 'Blocked' };
@@ -29,7 +29,7 @@ function Row({ hedge }) {
   return html`<tr>
     <td>${hedge.owner}${problem && html`<div><${State} state=${problem.kind === 'UNHEDGED' ? 'HALTED' : 'REDUCING'} text=${PROBLEMS[problem.kind]} /></div>`}</td>
     <td class="wide">${legs((leg) => scopeName(leg.shard))}</td>
-    <td class="num">${legs((leg) => coins(leg.coins, coin))}</td>
+    <td class="num">${legs((leg) => html`${coins(leg.coins, coin)} <${Estimate} price=${leg.estimatedPrice} />`)}</td>
     <td class="num">${coins(hedge.imbalance, coin)}<div class="dim">${hedge.target === undefined ? 'hedges fills' : `target ${exact(hedge.target)}`}</div></td>
     <td class="num wide">${percentage(hedge.basis, 3)}</td>
     <td class="num wide">${legs(rate)}</td>

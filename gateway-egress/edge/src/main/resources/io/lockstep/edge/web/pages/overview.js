@@ -20,10 +20,11 @@ function Money({ profits }) {
   if (profits.length === 0) {
     return html`<${Figure} label="PnL today" hint="no trades yet">–<//>`;
   }
+  const isEstimate = cell.figures.hedges?.data.some((each) => each.first.estimatedPrice ?? each.second.estimatedPrice);
   return profits.map(
     (each) => html`
       <${Figure} label="PnL today" hint="${each.asset}, ${today(each)}" class="main"><${Profit} value=${each.today} /><//>
-      <${Figure} label="Total PnL" hint="after fees and funding"><${Profit} value=${each.profit} /><//>
+      <${Figure} label="Total PnL" hint=${isEstimate ? 'estimate: a leg has no quotes' : 'after fees and funding'}><${Profit} value=${each.profit} /><//>
       <${Figure} label="Drawdown" hint="3-day peak ${amount(each.peak)}">${amount(sum([each.peak, negated(each.profit)]))}<//>`,
   );
 }

@@ -3,7 +3,7 @@ import { closePosition } from '../actions.js';
 import { exact, label, marketOf, percent, sign } from '../format.js';
 import { html } from '../lib.js';
 import { inCoins, isOld, limitUse, may } from '../live.js';
-import { Profit, Use } from '../parts.js';
+import { Estimate, Profit, Use } from '../parts.js';
 import { isUnlimited } from '../units.js';
 
 /** @param {Api<'LimitUsage'>} limit */
@@ -39,7 +39,7 @@ export function Positions({ positions, limits }) {
         <td class="num wide">${exact(each.averagePrice)}${each.margin?.liquidationPrice && html`<div class=${each.margin.isStopBeyondLiquidation ? 'down' : 'dim'}
           title=${`${each.margin.mode} margin, leverage ${each.margin.leverage}`}>liquidation ${exact(each.margin.liquidationPrice)}${each.margin.isStopBeyondLiquidation && ', before the stop'}</div>`}</td>
         <td class="wide wrap">${each.owners.map((one) => html`<div title=${one.problem}><small>${one.owner === 'unassigned' ? 'Manual' : one.owner}${each.owners.length > 1 && ` ${inCoins(one.quantity, each.shard)}`}: ${stopText(one)}${backstopText(one, each.shard)}</small></div>`)}</td>
-        <td class="num"><${Profit} value=${each.open} /></td>
+        <td class="num"><${Profit} value=${each.open} /> <${Estimate} price=${each.estimatedPrice} /></td>
         <td class="num wide"><${Profit} value=${each.profit} />${Object.entries(each.unpricedFees).map(
           ([asset, fee]) => html`<div><small>excludes fees of ${exact(fee)} ${asset}</small></div>`)}</td>
         <td class="num">${may('trade') && html`<button class="small" disabled=${sign(each.quantity) === 0} aria-label="Close position ${each.shard}"
