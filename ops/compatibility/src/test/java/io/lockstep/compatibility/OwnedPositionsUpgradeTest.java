@@ -21,12 +21,14 @@ import io.lockstep.codecs.log.SourceHelloEncoder;
 import io.lockstep.commands.PlaceOrder;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.hedge.Phase;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.protection.BackstopState;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.protection.StopState;
+import io.lockstep.statemachine.headline.HedgeFigures;
 import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.strategies.JarBuilder;
 import io.lockstep.strategies.KeptStrategies;
@@ -59,8 +61,9 @@ final class OwnedPositionsUpgradeTest {
     private Path directory;
 
     @ParameterizedTest
-    @CsvSource({"32803a2b, 7", "ea694203, 6", "67b43260, 5"})
-    void shouldKeepEveryStopAndBackstop(String release, int stops) throws IOException, InterruptedException {
+    @CsvSource({"32803a2b, 7, 0", "ea694203, 6, 0", "67b43260, 5, 3"})
+    void shouldKeepEveryStopAndBackstop(String release, int stops, int hedges)
+            throws IOException, InterruptedException {
         StoredFolder.extract(StoredFolder.file(release + "/cell.tar.xz"), directory);
         final Map<String, String> released = JsonFields.of(
                         Files.readString(StoredFolder.file(release + "/verify.json")))
@@ -84,6 +87,9 @@ final class OwnedPositionsUpgradeTest {
                 List.of(host, replay.copy(null, (_, _, _, _) -> {}).host())) {
             each.onTimer(each.position() + 1, each.state().clock().nowNs() + 2_000_000_000L);
             assertThat(positions(each)).isEqualTo(before);
+            assertThat(HedgeFigures.positions(each.state()))
+                    .filteredOn(position -> position.phase() == Phase.HOLDING)
+                    .hasSize(hedges);
             assertThat(outboxSequences(each))
                     .as("nothing is placed or cancelled")
                     .isEqualTo(requests);

@@ -6,6 +6,7 @@ import io.lockstep.statemachine.engine.hedge.HedgeLeg;
 import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.protection.BlockedLegs;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
+import io.lockstep.statemachine.engine.strategy.StrategyState;
 import io.lockstep.statemachine.wire.Names;
 import java.math.BigDecimal;
 import java.util.List;
@@ -33,7 +34,7 @@ public record HedgeProblem(
         UNHEDGED,
         EXIT_BLOCKED,
         PAUSED,
-        /** Its next order fails a check. */
+        /** Its next order fails a check, or its orders fail at the venue. */
         BLOCKED
     }
 
@@ -64,7 +65,10 @@ public record HedgeProblem(
         } else if (position.isPaused() && slot != null && !slot.isStopped()) {
             return of(state, position, Kind.PAUSED, pause);
         }
-        return position.obstacle() == RejectReason.NONE ? Optional.empty() : of(state, position, Kind.BLOCKED, wait);
+        final boolean isMoving = position.phase().isMoving() && slot != null && slot.state() == StrategyState.RUNNING;
+        return position.obstacle() != RejectReason.NONE || (isMoving && isBlocked)
+                ? of(state, position, Kind.BLOCKED, wait)
+                : Optional.empty();
     }
 
     private static Optional<HedgeProblem> of(EngineState state, HedgedPosition position, Kind kind, Wait wait) {

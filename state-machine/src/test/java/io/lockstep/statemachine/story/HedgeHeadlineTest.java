@@ -58,6 +58,12 @@ final class HedgeHeadlineTest {
     }
 
     @Test
+    void shouldNameTheVenueThatRejectsEverySlice() {
+        run("start 1; report 1/EA-1 REJECTED; time +200ms; report 2/EA-1 REJECTED");
+        assertThat(HedgeProblem.of(state())).extracting(HedgeProblem::cause).containsExactly("ORDERS_FAIL");
+    }
+
+    @Test
     void shouldNameAnImbalanceAtOnceAfterARestore() {
         run(FIRST_FILL + "member 0 10; log-loss");
         assertThat(headline().alerts()).singleElement().asString().contains("+10 BTC", "may have lost records");

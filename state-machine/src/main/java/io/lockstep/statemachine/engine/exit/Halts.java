@@ -74,7 +74,8 @@ final class Halts {
                 && (order.isHeld()
                         || order.shard().owners().isExit(order)
                         || Holdings.lots(order) > 0
-                        || Claims.awaitsEntry(order));
+                        || Claims.awaitsEntry(order)
+                        || Lifetimes.awaitsHedgedTrade(order));
     }
 
     void cancelEntries(RiskScope scope) {

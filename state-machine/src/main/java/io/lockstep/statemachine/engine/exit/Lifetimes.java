@@ -66,7 +66,7 @@ final class Lifetimes {
     }
 
     /** The exits of a hedged trade stay while one leg is flat, because the engine may buy that leg back, or enter again. */
-    private static boolean awaitsHedgedTrade(SyntheticOrder exit) {
+    static boolean awaitsHedgedTrade(SyntheticOrder exit) {
         final HedgedPosition hedge = exit.shard().owners().hedge(exit.ownerId());
         return hedge != null && exit.isArmed() && hedge.isClosedBy(exit.shard(), exit.side());
     }

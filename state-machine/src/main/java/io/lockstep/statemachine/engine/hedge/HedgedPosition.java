@@ -127,7 +127,9 @@ public final class HedgedPosition {
             urgency = newUrgency;
             retarget(hasNextTarget() ? targetUnits : 0);
             if (newUrgency == Urgency.URGENT) {
+                // It does not wait for the retry or cooldown of an earlier failure.
                 first.retryAtNs = 0;
+                failedNs = failedNs == 0 ? 0 : Math.min(failedNs, all.nowNs() - get(HedgeSetting.COOLDOWN_NS));
             }
             markChanged();
         }
@@ -170,10 +172,10 @@ public final class HedgedPosition {
         return shard == first.shard() ? side : -side;
     }
 
-    /** Whether exits on this side of a leg belong to the trade, or to the trade that is about to be entered. */
+    /** Whether exits on this side of a leg belong to the trade, or to the one that its target will open. */
     public boolean isClosedBy(Shard shard, Side exitSide) {
-        final int firstSide = side != 0 ? side : Long.signum(targetUnits);
-        return hasPhase() && exitSide.sign() == (shard == first.shard() ? -firstSide : firstSide);
+        final int closedSide = shard == first.shard() ? -exitSide.sign() : exitSide.sign();
+        return hasPhase() && (closedSide == side || closedSide == Long.signum(targetUnits));
     }
 
     /** The operator may be about to assign the other leg too, so no order restores the balance for {@code giveUpNs}. */

@@ -54,6 +54,11 @@ public enum Phase {
         return Math.abs(position.targetUnits - position.first().units()) < position.minUnits() ? HOLDING : ENTERING;
     }
 
+    /** Whether the first leg has yet to reach its target. */
+    public boolean isMoving() {
+        return this == ENTERING || closes();
+    }
+
     /** Whether slices take the first leg to 0, instead of to the target. */
     boolean closes() {
         return this == REVERSING || this == ENDING;

@@ -65,9 +65,11 @@ final class PhaseRules implements HedgeRules {
         }
     }
 
-    private static boolean noteReduction(HedgedPosition position, HedgeLeg leg) {
+    /** While lost fills are being recovered, a flat leg may be only a step in their history. */
+    private boolean noteReduction(HedgedPosition position, HedgeLeg leg) {
         final boolean isReduced = Balancer.isReduced(position, leg);
-        if (isReduced && (leg.isFlat() || Long.signum(leg.units()) != Long.signum(leg.knownUnits))) {
+        final boolean isLost = leg.isFlat() || Long.signum(leg.units()) != Long.signum(leg.knownUnits);
+        if (isReduced && isLost && !orders.awaitsComparison(leg)) {
             position.endAt(leg.shard());
         }
         return isReduced;
