@@ -8,10 +8,12 @@ import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.order.OrderType;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -24,10 +26,11 @@ final class Causes {
 
     private final Evidence evidence;
 
-    /** By shard, when the venue last rejected an order, or ended it by itself. */
+    /** By shard, when an order was last rejected, not sent, or ended by the venue. */
     private final Map<Integer, Long> failedNs = new HashMap<>();
 
     private final Set<Integer> troubledShards = new HashSet<>();
+    private Map<Long, Long> unansweredSinceNs = new HashMap<>();
     private boolean hasLostRecords;
 
     Causes(Evidence evidence) {
@@ -38,7 +41,10 @@ final class Causes {
         step.onOutputs(new AttemptChangedDecoder(), attempt -> {
             final boolean isUnasked = attempt.state() == OrderState.CANCELLED
                     && attempt.cancelRequest() == io.lockstep.codecs.outbox.RequestState.NONE;
-            if (attempt.state() == OrderState.REJECTED || attempt.state() == OrderState.EXPIRED || isUnasked) {
+            if (attempt.state() == OrderState.REJECTED
+                    || attempt.state() == OrderState.EXPIRED
+                    || attempt.state() == OrderState.NOT_SENT
+                    || isUnasked) {
                 failedNs.put(attempt.shardId(), evidence.nowNs());
             }
         });
@@ -47,6 +53,26 @@ final class Causes {
                 .filter(evidence.world().troubles()::affects)
                 .forEach(troubledShards::add);
         hasLostRecords |= step.state().scopes().total().isRecovering();
+    }
+
+    /** A stream that a fault has silenced stays silent until the gateway misses two fills. So the fault is back whenever an order lacks its outcome. */
+    void review(EngineState state) {
+        final Map<Long, Long> earlier = unansweredSinceNs;
+        unansweredSinceNs = new HashMap<>();
+        for (SyntheticOrder order : Owner.openOrders(state)) {
+            if (order.terms().isImmediate()
+                    && order.attempt().liveLots() > 0
+                    && troubledShards.contains(order.shard().shardId())) {
+                final long sinceNs = earlier.getOrDefault(order.orderId(), evidence.nowNs());
+                unansweredSinceNs.put(order.orderId(), sinceNs);
+                if (evidence.nowNs() - sinceNs > VirtualTime.SECOND) {
+                    evidence.world()
+                            .troubles()
+                            .begin(List.of(evidence.market(Owner.of(order))))
+                            .run();
+                }
+            }
+        }
     }
 
     boolean isTroubled(Owner owner) {

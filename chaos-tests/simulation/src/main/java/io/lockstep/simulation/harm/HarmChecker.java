@@ -181,6 +181,7 @@ public final class HarmChecker {
 
     /** Time without a log entry does not count: the cell has no leader then, which its status shows. */
     private void review(EngineState state) {
+        causes.review(state);
         deadlines.beginReview(state, Math.min(evidence.nowNs() - reviewedNs, 2 * REVIEW_EVERY_NS));
         reviewedNs = evidence.nowNs();
         stops.review(state);

@@ -32,7 +32,7 @@ final class LossWatch {
     private static final long BASIS_DIVISOR = 600;
 
     /** The cell takes up to this many seconds to replace a silent leg's price, or to confirm a basis. */
-    private static final int ESTIMATE_REVIEWS = 6;
+    private static final int ESTIMATE_REVIEWS = 7;
 
     private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
 

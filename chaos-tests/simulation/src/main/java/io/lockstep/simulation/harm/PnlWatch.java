@@ -10,6 +10,7 @@ import io.lockstep.simulation.stops.StopChecker;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.ClusterObserver;
 import io.lockstep.simulation.world.Markets;
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.OrderRole;
@@ -44,6 +45,8 @@ public final class PnlWatch {
     private final Map<Owner, Long> cashUnits = new HashMap<>();
     private Map<Owner, Figures> before = Map.of();
     private Map<Owner, Figures> after = Map.of();
+    private boolean isPayment;
+    private boolean listsFunding;
 
     PnlWatch(ClusterObserver observer, VenueFills fills, Markets markets) {
         this.markets = markets;
@@ -74,8 +77,11 @@ public final class PnlWatch {
         return cashUnits.getOrDefault(owner, 0L);
     }
 
-    /** What the latest step has added to the owner's funding. */
+    /** What the latest step has added to the owner's funding. Below level 11, only a payment changes that, and the owners' figures are not listed. */
     long fundingUnits(Owner owner) {
+        if (!listsFunding) {
+            return isPayment ? reportedUnits(owner) : 0;
+        }
         return after.getOrDefault(owner, Figures.NONE).fundingUnits
                 - before.getOrDefault(owner, Figures.NONE).fundingUnits;
     }
@@ -86,11 +92,13 @@ public final class PnlWatch {
 
     void onStep(Step step) {
         before = after;
+        isPayment = step.posts(PostingReason.FUNDING);
+        listsFunding = step.isChecked() && step.state().levels().has(Behaviour.HEDGED_TRADES);
         after = new LinkedHashMap<>();
         before.keySet().forEach(each -> after.put(each, Figures.NONE));
         IntStream.range(0, markets.size()).forEach(shardId -> read(shardId, step.state()));
         final boolean isBooking =
-                step.output(new PositionChangedDecoder(), _ -> true).isPresent() || step.posts(PostingReason.FUNDING);
+                step.output(new PositionChangedDecoder(), _ -> true).isPresent() || isPayment;
         if (isBooking || !after.equals(before)) {
             owners().forEach(owner -> check(owner, step, isBooking));
         }
@@ -125,9 +133,6 @@ public final class PnlWatch {
         final Message input = step.input();
         if (applied.isPresent()) {
             return ofFill(owner, fills.of(applied.get()), step.posts(PostingReason.ADJUSTMENT), midTicks);
-        } else if (step.posts(PostingReason.FUNDING) && step.state().levels().current() < StopChecker.OUTCOME_LEVEL) {
-            return new Flow(
-                    reportedUnits(owner) - fundingUnits(owner), 0, "funding"); // level 9 lists no owner's funding
         }
         // An assignment moves a position at its entry price, which is within a tenth of the market.
         final boolean isAssignment = input != null && input.template() == PositionAssignedDecoder.TEMPLATE_ID;

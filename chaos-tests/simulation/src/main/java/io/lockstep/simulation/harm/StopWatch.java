@@ -85,12 +85,13 @@ final class StopWatch {
         }
     }
 
-    /** A hedged target is skipped while a leg belongs to another hedged position. A stop that comes with it applies to whatever the leg holds. */
+    /** A target is skipped while a leg belongs to another hedged position. A stop that comes with it applies to whatever the leg holds. */
     private static boolean isSkipped(Intent intent, Owner owner, EngineState state) {
-        return intent.hedges()
+        final List<Integer> legs =
+                intent.hedges() ? List.of(intent.shardId(), (int) intent.key()) : List.of(intent.shardId());
+        return (intent.hedges() || intent.isTarget())
                 && intent.touches(owner.shardId())
-                && !owner.trade(state).stream().map(Owner::shardId).toList().equals(List.of(intent.shardId(), (int)
-                        intent.key()));
+                && !owner.trade(state).stream().map(Owner::shardId).toList().equals(legs);
     }
 
     /** @param targetSide of the target that it was set with; 0 if there is none */

@@ -170,7 +170,9 @@ public final class Drill {
         if (world.isQuiet()) {
             return true;
         }
-        if (world.isAnswered() && world.engine().orders().openCount() == 0) {
+        if (world.isAnswered()
+                && world.engine().orders().openCount() == 0
+                && !world.settings().rules().hasPrograms()) {
             unkill();
         }
         console.send(CancelAll.class, "");

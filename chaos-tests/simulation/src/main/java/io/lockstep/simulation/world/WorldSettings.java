@@ -112,8 +112,21 @@ public record WorldSettings(
         return firstLevel < Levels.NEWEST;
     }
 
+    /** Its ticks are longer, so its cluster takes more entries in each, and commits as fast as in other position worlds. */
     public WorldSettings withPrograms(long seed) {
-        return withPositions(rules.withPrograms(seed)).withFirstLevel(firstLevel);
+        final ClusterSettings faster = new ClusterSettings(
+                cluster.electionNs(),
+                cluster.sessionNs(),
+                Math.min(2, cluster.forcedOneIn()),
+                Math.max(32, cluster.entriesPerPoll()),
+                cluster.snapshotEntries(),
+                cluster.messagesOnTheWay(),
+                cluster.egressLostOneIn(),
+                cluster.refusedOneIn());
+        return new WorldSettings(faster, 0, gateways, 0, 0, 0, 0, 0)
+                .at(exchange)
+                .withPositions(rules.withPrograms(seed))
+                .withFirstLevel(firstLevel);
     }
 
     public Markets markets() {
