@@ -17,6 +17,7 @@
     <dependency><groupId>io.lockstep</groupId><artifactId>codecs</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>strategy-api</artifactId></dependency>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>services</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

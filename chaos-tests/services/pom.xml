@@ -6,7 +6,7 @@
   <parent><groupId>io.lockstep</groupId><artifactId>lockstep</artifactId><version>0.7.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>services</artifactId>
   <name>Lockstep test services</name>
-  <description>Starts real Kafka, PostgreSQL and Valkey servers, and Chromium, for tests, chaos runs and benchmarks.</description>
+  <description>Starts real Kafka, PostgreSQL and Valkey servers, and Chromium, for tests, chaos runs and benchmarks. Also compares restored engines.</description>
 
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>codecs</artifactId></dependency>

@@ -27,6 +27,7 @@
     <dependency><groupId>io.lockstep</groupId><artifactId>events</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>venue-simulator</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>cell</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>services</artifactId></dependency>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>

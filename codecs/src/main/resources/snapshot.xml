@@ -549,6 +549,11 @@
         </group>
     </sbe:message>
 
+    <sbe:message name="OrderRetriesRow" id="137" description="The retries in an order's terms, which a strategy can read. OrderRow has those that remain.">
+        <field name="orderId" id="1" type="OrderId"/>
+        <field name="retries" id="2" type="int32"/>
+    </sbe:message>
+
     <sbe:message name="OutboxCauseRow" id="138" description="Below behaviour level 9, the requests that a quarantine causes take the cause of the previous input.">
         <field name="causeTimeNs" id="1" type="TimeNs"/>
     </sbe:message>

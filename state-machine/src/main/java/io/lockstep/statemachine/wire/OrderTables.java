@@ -9,6 +9,8 @@ import io.lockstep.codecs.snapshot.BackstopRowDecoder;
 import io.lockstep.codecs.snapshot.BackstopRowEncoder;
 import io.lockstep.codecs.snapshot.FillFractionsRowDecoder;
 import io.lockstep.codecs.snapshot.FillFractionsRowEncoder;
+import io.lockstep.codecs.snapshot.OrderRetriesRowDecoder;
+import io.lockstep.codecs.snapshot.OrderRetriesRowEncoder;
 import io.lockstep.codecs.snapshot.OrderRowDecoder;
 import io.lockstep.codecs.snapshot.OrderRowEncoder;
 import io.lockstep.codecs.snapshot.OutboxCauseRowDecoder;
@@ -96,6 +98,15 @@ final class OrderTables {
                 rows.done(orderRow);
                 OwnerTables.write(rows, order);
                 fractions(order);
+                retries(order);
+            }
+        }
+
+        private void retries(SyntheticOrder order) {
+            if (order.terms().retries() != 0) {
+                rows.done(rows.begin(new OrderRetriesRowEncoder())
+                        .orderId(order.orderId())
+                        .retries(order.terms().retries()));
             }
         }
 
@@ -264,6 +275,11 @@ final class OrderTables {
 
     static int readFractions(FillFractionsRowDecoder row, EngineState state) {
         FillFractions.restore(latest(state.orders().find(row.orderId())), row.orderUnits(), row.attemptUnits());
+        return row.encodedLength();
+    }
+
+    static int readRetries(OrderRetriesRowDecoder row, EngineState state) {
+        latest(state.orders().find(row.orderId())).terms().retries(row.retries());
         return row.encodedLength();
     }
 

@@ -37,6 +37,7 @@ import io.lockstep.codecs.snapshot.MessageHeaderDecoder;
 import io.lockstep.codecs.snapshot.OrderFiltersRowDecoder;
 import io.lockstep.codecs.snapshot.OrderIdsRowDecoder;
 import io.lockstep.codecs.snapshot.OrderPurposeRowDecoder;
+import io.lockstep.codecs.snapshot.OrderRetriesRowDecoder;
 import io.lockstep.codecs.snapshot.OrderRowDecoder;
 import io.lockstep.codecs.snapshot.OutboxCauseRowDecoder;
 import io.lockstep.codecs.snapshot.OutboxRowDecoder;
@@ -281,6 +282,8 @@ public final class SnapshotReader {
                 OwnerTables.read(wrap(new AttemptOwnerRowDecoder(), buffer, at), state);
             case FillFractionsRowDecoder.TEMPLATE_ID ->
                 OrderTables.readFractions(wrap(new FillFractionsRowDecoder(), buffer, at), state);
+            case OrderRetriesRowDecoder.TEMPLATE_ID ->
+                OrderTables.readRetries(wrap(new OrderRetriesRowDecoder(), buffer, at), state);
             case OrderPurposeRowDecoder.TEMPLATE_ID ->
                 OwnerTables.read(wrap(new OrderPurposeRowDecoder(), buffer, at), state);
             case BookmarkRowDecoder.TEMPLATE_ID -> VenueTables.read(wrap(new BookmarkRowDecoder(), buffer, at), state);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
+import io.lockstep.statemachine.story.Restores;
 import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.statemachine.wire.HashGuard;
 import io.lockstep.statemachine.wire.InputText;
@@ -28,6 +29,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * to a recorded snapshot is replaced by one that was restored from it.
  */
 final class Replay {
+    private static final int INPUTS_PER_COMPARISON = 499;
+
     private final StrategyFactory strategies;
 
     /** Inputs and answers since the last hash, to be shown where the next one differs. */
@@ -84,6 +87,11 @@ final class Replay {
                 timeNs += number(in);
                 inputs++;
                 apply(entry, in);
+                if (inputs % INPUTS_PER_COMPARISON == 0) {
+                    assertThat(Restores.differences(engine, strategies))
+                            .as("%s: %s", name, Restores.REMEDY)
+                            .isEmpty();
+                }
             }
         }
     }

@@ -130,6 +130,7 @@ public final class PortfolioStrategies implements StrategyFactory {
         public void onQuote(Instrument instrument) {
             inputs[0] = instrument.bid();
             sizes.of(instrument).request(TIMEOUT, inputs);
+            inputs[0] = 0; // as in a restored strategy
         }
 
         @Override

@@ -2,22 +2,26 @@ package io.lockstep.statemachine.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
  * Runs every story: the inputs are carried out, and what the engine says must be what the story says. Run with
- * {@code -Drewrite=true} to accept what it says now; then read the difference.
+ * {@code -Drewrite=true} to accept what it says now; then read the difference. After random lines and the last one, an engine that is
+ * restored from a snapshot must equal the running one.
  */
 final class StoryTest {
     private static final Path STORIES = Path.of("src/test/resources/stories");
+    private static final int LINES_PER_COMPARISON = 8;
     static final String ANSWER = "  > ";
 
     @TestFactory
@@ -55,7 +59,10 @@ final class StoryTest {
     }
 
     private static String tell(Path file, boolean restarting) {
-        final StoryWorld world = new StoryWorld();
+        final StrategyFactory strategies = new PortfolioStrategies();
+        final StoryWorld world = new StoryWorld(strategies);
+        final SplittableRandom random =
+                new SplittableRandom(file.getFileName().toString().hashCode());
         final List<String> told = new ArrayList<>();
         for (String line : lines(file)) {
             if (line.startsWith(ANSWER)) {
@@ -66,10 +73,21 @@ final class StoryTest {
                 world.run(line).forEach(answer -> told.add(ANSWER + answer));
                 if (restarting) {
                     world.run("restart");
+                } else if (random.nextInt(LINES_PER_COMPARISON) == 0) {
+                    compareWithRestored(world, strategies, line);
                 }
             }
         }
+        if (!restarting) {
+            compareWithRestored(world, strategies, "the last line");
+        }
         return String.join("\n", told) + "\n";
+    }
+
+    private static void compareWithRestored(StoryWorld world, StrategyFactory strategies, String line) {
+        assertThat(Restores.differences(world.host(), strategies))
+                .as("after %s: %s", line, Restores.REMEDY)
+                .isEmpty();
     }
 
     static List<String> lines(Path file) {

@@ -31,11 +31,13 @@ import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.PlaceOrderDecoder;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.process.log.LogWriter;
+import io.lockstep.simulation.world.RestoreSamples;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.budget.Grant;
 import io.lockstep.statemachine.engine.session.Role;
 import io.lockstep.statemachine.engine.strategy.Strategies;
+import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.wire.BudgetMessages;
 import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.statemachine.wire.HashGuard;
@@ -55,6 +57,8 @@ import org.agrona.sbe.MessageEncoderFlyweight;
 final class FirmCell implements OutputSink {
     static final Venue VENUE = VenueRegistry.DEFAULT.perpetual();
 
+    private static final StrategyFactory STRATEGIES = Strategies::create;
+    private static final int INPUTS_PER_RESTORE = 2_000;
     private static final int BODY = MessageHeaderEncoder.ENCODED_LENGTH;
     private static final long MUCH = 1L << 50;
 
@@ -104,7 +108,7 @@ final class FirmCell implements OutputSink {
     }
 
     private EngineHost newHost() {
-        return new EngineHost(Strategies::create, this, new HashGuard(-1), (_, _, _) -> {}).checkInvariants(true);
+        return new EngineHost(STRATEGIES, this, new HashGuard(-1), (_, _, _) -> {}).checkInvariants(true);
     }
 
     private void define(int id, String asset) {
@@ -249,5 +253,6 @@ final class FirmCell implements OutputSink {
 
     private void put(Role role, int length) {
         host.onMessage(++position, timeNs, role.ordinal(), buffer, 0, length);
+        RestoreSamples.requireNoDifference(host, STRATEGIES, INPUTS_PER_RESTORE);
     }
 }

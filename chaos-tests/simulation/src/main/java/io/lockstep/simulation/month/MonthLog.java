@@ -6,6 +6,7 @@ import io.lockstep.codecs.outbox.RejectReason;
 import io.lockstep.commands.cell.EngineQueries;
 import io.lockstep.commands.input.LogInput;
 import io.lockstep.process.log.LogWriter;
+import io.lockstep.simulation.world.RestoreSamples;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 /** One engine without a cluster: inputs are applied at once, and responses wait for their session's next poll. */
 public final class MonthLog implements EngineQueries.EngineReader {
     private static final int WINDOW = 1 << 18;
+    private static final int INPUTS_PER_RESTORE = 2_000;
 
     /** One process's connection. */
     public final class Session {
@@ -76,6 +78,7 @@ public final class MonthLog implements EngineQueries.EngineReader {
                 return false;
             }
             host.onMessage(++position, leaderNs(), id, buffer, offset, length);
+            RestoreSamples.requireNoDifference(host, strategies, INPUTS_PER_RESTORE);
             return true;
         }
 
@@ -123,6 +126,7 @@ public final class MonthLog implements EngineQueries.EngineReader {
         }
         if (hasLeader()) {
             host.onTimer(++position, leaderNs());
+            RestoreSamples.requireNoDifference(host, strategies, INPUTS_PER_RESTORE);
         }
     }
 

@@ -14,6 +14,8 @@ import org.agrona.DirectBuffer;
  * must apply the same and come to the same, now and after each restart.
  */
 public final class AgreedLog {
+    private static final int INPUTS_PER_RESTORE = 500;
+
     private final ClusterObserver observer;
     private final List<LogEntry> entries = new ArrayList<>();
     private final List<Long> hashes = new ArrayList<>();
@@ -70,6 +72,10 @@ public final class AgreedLog {
             final String violation = EngineInvariants.violation(member.host().state());
             if (violation != null) {
                 observer.onViolation(Checker.INVARIANT, violation);
+            }
+            final String difference = RestoreSamples.difference(member.host(), quarantines, INPUTS_PER_RESTORE);
+            if (difference != null) {
+                observer.onViolation(Checker.RESTORED, difference);
             }
             observer.onApplied(entry, member.host().state());
         } else if (hashes.get(entry.index()) != hash) {

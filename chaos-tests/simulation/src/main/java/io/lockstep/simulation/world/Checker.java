@@ -39,7 +39,7 @@ public enum Checker {
     UNSENT,
     /** A reader's entries are a prefix of the surviving log, or it resets to one. */
     PREFIX,
-    /** Restoring a snapshot at any input leaves the later outputs unchanged. */
+    /** An engine that is restored from a snapshot at any input equals the running one, and has the same later outputs. */
     RESTORED,
     /** After log loss no order id repeats, all fills are booked, and new risk waits for the resume and for the right position. */
     RECOVERED,

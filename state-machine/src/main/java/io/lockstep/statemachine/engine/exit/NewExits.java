@@ -82,7 +82,7 @@ final class NewExits {
         exit.begin(old.shard(), senderId, old.terms());
         exit.purpose().setOwnerId(old.ownerId());
         OrderEdits.setQuantityLots(exit, lots);
-        OrderEdits.setRetriesLeft(exit, old.retriesLeft()); // a snapshot has only the remaining retries
+        OrderEdits.setRetriesLeft(exit, old.retriesLeft());
         OrderEdits.restoreWaiting(exit, false, old.isTriggered(), false, old.extremeTicks(), old.slicesLeft());
         return exit;
     }

@@ -297,7 +297,7 @@ final class PositionExits {
         OrderEdits.setQuantityLots(exit, old.leavesLots());
         OrderEdits.setReduceOnly(exit, true);
         OrderEdits.setExtremeTicks(exit, old.extremeTicks());
-        OrderEdits.setRetriesLeft(exit, old.retriesLeft()); // a snapshot has only the remaining retries
+        OrderEdits.setRetriesLeft(exit, old.retriesLeft());
         exit.restoreClosesShareOnly(old.closesShareOnly());
         OrderEdits.moveLinks(orders, old, exit);
         worker.begin(exit, old.isHeld() || isDue);

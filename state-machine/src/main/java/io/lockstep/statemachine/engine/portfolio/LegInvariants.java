@@ -13,6 +13,11 @@ public final class LegInvariants {
             return "the rebalancer has left work undone";
         } else if (LegTimers.nextNs(leg) < leg.portfolio().agenda().nextDueNs()) {
             return "a retry or timeout is missing from the agenda";
+        } else if (!leg.portfolio().isBusy(leg)
+                && (LegTimers.nextNs(leg) != Long.MAX_VALUE
+                        || leg.target().isPending()
+                        || TargetLimits.waiting(leg) != null)) {
+            return "a leg with work is not marked as busy";
         }
         final boolean isIdle = leg.side() != 0 && LegTimers.nextNs(leg) == Long.MAX_VALUE && !hasOrder(leg);
         if (isIdle && leg.target().isClosingOut()) {

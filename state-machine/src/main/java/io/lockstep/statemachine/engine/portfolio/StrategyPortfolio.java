@@ -323,6 +323,10 @@ public final class StrategyPortfolio {
         return null;
     }
 
+    boolean isBusy(PortfolioLeg leg) {
+        return (busy[leg.index() / Long.SIZE] & 1L << (leg.index() % Long.SIZE)) != 0;
+    }
+
     private void setBusy(PortfolioLeg leg, boolean isBusy) {
         final int word = leg.index() / Long.SIZE;
         final long bit = 1L << (leg.index() % Long.SIZE);
