@@ -100,12 +100,9 @@ public final class StatusReader {
 
     private String text(ShardWarning warning, Shard shard) {
         return warning.title(names.shard(shard.shardId())) + ". "
-                + switch (warning) {
-                    case NEAR_LIQUIDATION -> MarginNeed.of(state, shard).text() + " ";
-                    case DIFFERENT_ASSETS -> ShardWarning.legPrices(state, shard);
-                    default -> "";
-                }
-                + warning.advice();
+                + (warning == ShardWarning.NEAR_LIQUIDATION
+                        ? MarginNeed.of(state, shard).text() + " "
+                        : "") + warning.advice();
     }
 
     private TradingStatus.Position position(OwnedPosition position) {

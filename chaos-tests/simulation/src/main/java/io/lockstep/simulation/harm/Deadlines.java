@@ -3,6 +3,7 @@ package io.lockstep.simulation.harm;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,10 +77,25 @@ final class Deadlines {
             evidence.hedgeResults().onUnreported(age.ns);
         }
         if (age.ns > allowedNs + (age.wasTroubled ? TROUBLED_NS : CALM_NS)) {
+            trade.forEach(each -> evidence.observer().onNote(describe(each, state)));
             evidence.fail(
                     harm.checker,
                     harm.position + " " + harm.what + (excuses.isEmpty() ? "" : ", and no alert names a true cause"));
         }
+    }
+
+    private String describe(Owner owner, EngineState state) {
+        final HedgedPosition hedge = owner.hedge(state);
+        return owner + " holds " + evidence.lots(owner) + " lots, at a minimum order of " + evidence.minLots(owner)
+                + (hedge == null
+                        ? ""
+                        : "; hedged target " + hedge.targetLots() + ", " + hedge.phase() + ", obstacle "
+                                + hedge.obstacle())
+                + "; orders "
+                + owner.orders(state)
+                        .map(each -> each.orderId() + " " + each.role() + " " + each.side() + " " + each.leavesLots()
+                                + " " + each.state())
+                        .toList();
     }
 
     private boolean isTold(List<Owner> trade, Set<Notice.Kind> excuses, EngineState state) {

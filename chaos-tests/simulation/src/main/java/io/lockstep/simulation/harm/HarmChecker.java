@@ -70,9 +70,15 @@ public final class HarmChecker {
         funding = new FundingWatch(evidence);
         losses = new LossWatch(evidence);
         stops = new StopWatch(evidence, deadlines, disturbances);
-        hedges = new HedgeWatch(evidence, deadlines, disturbances);
+        hedges = new HedgeWatch(evidence, deadlines, causes, disturbances);
         turnover = new TurnoverWatch(evidence, causes, disturbances);
         completion = new CompletionWatch(evidence, deadlines, causes, disturbances);
+    }
+
+    /** To be called when this checker has read a restored log. */
+    public void inherit(HarmChecker beforeRestore) {
+        stops.inherit(beforeRestore.stops);
+        turnover.inherit(beforeRestore.turnover);
     }
 
     public PnlWatch pnl() {

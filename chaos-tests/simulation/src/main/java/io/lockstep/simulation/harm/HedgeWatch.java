@@ -36,17 +36,31 @@ final class HedgeWatch {
     /** An order that was sent before a leg was reported as down has ended after this time. */
     private static final long IN_FLIGHT_NS = 3 * VirtualTime.SECOND;
 
+    /** The cell has a mark price and the account's balance within this time. */
+    private static final long MARK_NS = 2 * VirtualTime.SECOND;
+
+    /** A slice at market and its hedge take two round trips. */
+    private static final long SLICE_NS = VirtualTime.SECOND / 2;
+
     private final Evidence evidence;
+    private final Causes causes;
     private final Deadlines deadlines;
     private final Disturbances disturbances;
 
     /** Since when the cell has reported that a leg cannot trade. */
     private final Map<Owner, Long> downSinceNs = new HashMap<>();
 
+    /** Since when a leg has been near its liquidation. Once the cell must have seen that, the leg has to be closed whole. */
+    private final Map<Owner, Long> nearSinceNs = new HashMap<>();
+
+    /** The outbox repeats its requests to a new gateway. */
+    private final Set<Long> sentOrders = new HashSet<>();
+
     /** Those whose legs an operator or the owner has asked to close one by one. */
     private final Set<Integer> closedByRequest = new HashSet<>();
 
-    HedgeWatch(Evidence evidence, Deadlines deadlines, Disturbances disturbances) {
+    HedgeWatch(Evidence evidence, Deadlines deadlines, Causes causes, Disturbances disturbances) {
+        this.causes = causes;
         this.evidence = evidence;
         this.deadlines = deadlines;
         this.disturbances = disturbances;
@@ -62,6 +76,7 @@ final class HedgeWatch {
     }
 
     void onStep(Step step) {
+        nearSinceNs.keySet().removeIf(leg -> evidence.side(leg) == 0);
         step.onInput(new TradeCloseRequestedDecoder(), close -> closedByRequest.add(close.strategyId()));
         step.onInput(new StrategyCommandDecoder(), command -> {
             if (command.action() == io.lockstep.codecs.log.StrategyAction.FORCE_EXIT) {
@@ -70,7 +85,7 @@ final class HedgeWatch {
         });
         step.onOutputs(new PlaceOrderDecoder(), place -> {
             final SyntheticOrder order = step.state().orders().find(place.orderId());
-            if (order != null && step.isChecked()) {
+            if (order != null && sentOrders.add(order.orderId()) && step.isChecked()) {
                 checkOrder(order, step.state());
             }
         });
@@ -136,10 +151,21 @@ final class HedgeWatch {
         if (distance < 2 * guarded + 0.01) { // the cell's estimate may be more cautious
             disturbances.note(leg, state);
         }
-        if (distance < 0.8 * guarded && evidence.side(leg) != 0) {
+        final long nearNs = evidence.nowNs() - nearSinceNs.getOrDefault(leg, evidence.nowNs());
+        if (evidence.side(leg) == 0 || (distance >= 0.8 * guarded && (nearNs < MARK_NS || causes.isTroubled(leg)))) {
+            nearSinceNs.remove(leg);
+        } else {
+            nearSinceNs.putIfAbsent(leg, evidence.nowNs());
+            final boolean isSlowed = leg.trade(state).stream().anyMatch(causes::ordersFail);
             deadlines.report(
-                    new Deadlines.Harm(Checker.GUARDED, leg, "stays near its liquidation", evidence.lots(leg)),
-                    2 * position.get(HedgeSetting.RETRY_NS),
+                    new Deadlines.Harm(
+                            Checker.GUARDED,
+                            leg,
+                            position.isLeaving()
+                                    ? "leaves too slowly before its liquidation"
+                                    : "does not leave before its account is liquidated",
+                            isSlowed ? evidence.lots(leg) : 0),
+                    2 * position.get(HedgeSetting.RETRY_NS) + position.get(HedgeSetting.SLICES) * SLICE_NS,
                     EnumSet.of(Notice.Kind.UNHEDGED, Notice.Kind.HEDGE_WAITS, Notice.Kind.UNPROTECTED),
                     state);
         }

@@ -7,6 +7,7 @@ import io.lockstep.simulation.world.TradedMarket;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.risk.Portfolio;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.RiskScope;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Checks {@link Checker#LIMITED} with the cash flows that {@link PnlWatch} has counted. Losses are reviewed once a second from the first limit on.
@@ -128,8 +130,17 @@ final class LossWatch {
             evidence.fail(
                     Checker.LIMITED,
                     scope.kind() + " " + scope.id() + (hasTripped ? " is halted" : " trades on") + " after a loss of "
-                            + (hasTripped ? loss.max : loss.min) + ", although " + limit + " is " + maxUnits);
+                            + (hasTripped ? loss.max : loss.min) + ", although " + limit + " is " + maxUnits
+                            + (hasSilentLeg(step.state()) ? "; a hedged leg has no prices" : ""));
         }
+    }
+
+    private static boolean hasSilentLeg(EngineState state) {
+        return HedgeFigures.positions(state).stream()
+                .filter(each -> !each.isFlat())
+                .flatMap(each -> Stream.of(each.first(), each.second()))
+                .anyMatch(leg ->
+                        Protection.hasStalePrices(leg.shard(), state.clock().nowNs()));
     }
 
     private Range pnl(RiskScope scope, EngineState state) {

@@ -55,6 +55,12 @@ final class StopWatch {
         this.disturbances = disturbances;
     }
 
+    /** A backstop brings back a stop whose request the log has lost. */
+    void inherit(StopWatch earlier) {
+        nearestTicks.putAll(earlier.nearestTicks);
+        otherExits.addAll(earlier.otherExits);
+    }
+
     void onDecision(Decision decision, boolean isBinding, EngineState state) {
         if (decision.isRepeated()) {
             return;
@@ -77,6 +83,7 @@ final class StopWatch {
                                     .sum(),
                             isBinding && decision.intents().stream().noneMatch(each -> isSkipped(each, owner, state)),
                             state);
+                case TARGET_LOTS, TARGET_WEIGHT -> closing.add(owner); // a reversal closes like an exit
                 case TAKE_PROFIT, TRAILING_STOP -> otherExits.add(owner);
                 case PROFIT_TARGET ->
                     evidence.markets().all().forEach(each -> otherExits.add(new Owner(each.id(), decision.ownerId())));

@@ -53,6 +53,11 @@ final class TurnoverWatch {
         this.disturbances = disturbances;
     }
 
+    /** Orders whose requests the log has lost can still fill. */
+    void inherit(TurnoverWatch earlier) {
+        askedLots.putAll(earlier.askedLots);
+    }
+
     void onDecision(Decision decision, EngineState state) {
         for (Intent intent : decision.isRepeated() ? List.<Intent>of() : decision.intents()) {
             final Owner owner = new Owner(intent.shardId(), decision.ownerId());

@@ -44,6 +44,7 @@ public final class PositionTrading {
     private final @Nullable RuleChecker rules;
     private HarmChecker harm;
     private @Nullable DataLoss loss;
+    private Runnable lossEnd = () -> {};
     private int firstBackup;
     private boolean hasLostLog;
     private boolean isReplaying;
@@ -103,9 +104,10 @@ public final class PositionTrading {
         if (users.takeShutdown()) {
             shutDown();
         }
-        if (users.takeRestore()) {
+        if (users.takeRestore() && world.upgrade().isEmpty() && loss == null) {
             restore();
         }
+        pollLoss();
     }
 
     /** A gateway that a fault has cut off from the engine cannot know which backstops are due. */
@@ -128,7 +130,7 @@ public final class PositionTrading {
         final SplittableRandom random = new SplittableRandom(log.entries().size());
         final long backupNs = world.time().nowNs() - random.nextLong(MAX_LOST_NS);
         final DataLoss lost = new DataLoss(world, random);
-        final Runnable end = world.troubles().begin(world.markets().all());
+        lossEnd = world.troubles().begin(world.markets().all());
         hasLostLog = true;
         loss = lost;
         lost.restore(
@@ -139,6 +141,7 @@ public final class PositionTrading {
                                 .count()),
                 random.nextBoolean());
         observer.onAction("restore of the first " + log.entries().size() + " entries");
+        final HarmChecker before = harm;
         harm = newHarmChecker();
         isReplaying = true;
         final LogPlayer player =
@@ -149,13 +152,17 @@ public final class PositionTrading {
             harm.onApplied(entry, player.host().state(), false);
         }
         isReplaying = false;
-        for (int ticks = 0;
-                ticks < 60 * VirtualTime.SECOND / world.settings().tickNs() && lost.isUnreported();
-                ticks++) {
-            world.tick();
-            lost.poll();
+        harm.inherit(before);
+    }
+
+    /** The cell admits no gateway until its leader has reported the loss. */
+    private void pollLoss() {
+        if (loss != null && loss.isUnreported()) {
+            loss.poll();
+        } else if (loss != null) {
+            loss = null;
+            lossEnd.run();
         }
-        end.run();
     }
 
     public HedgeResults.Figures hedgeResults() {
@@ -196,6 +203,13 @@ public final class PositionTrading {
 
     /** To be called when all faults have ended. */
     public void drill(SplittableRandom random) throws IOException {
+        for (int ticks = 0;
+                loss != null
+                        && ticks < 60 * VirtualTime.SECOND / world.settings().tickNs();
+                ticks++) {
+            world.tick();
+            pollLoss();
+        }
         final Drill drill = new Drill(world, observer, users);
         if (!drill.heal(isLevelFixed ? world.settings().firstLevel() : Levels.NEWEST)) {
             return;

@@ -155,10 +155,7 @@ final class HedgeOrders {
                     position.ownerId(),
                     shard,
                     "the hedged position waits for " + shard.instrument().symbol() + " in account "
-                            + shard.account().accountId() + ": " + position.obstacle.meaning()
-                            + (position.obstacle == RejectReason.DIFFERENT_ASSETS
-                                    ? ". " + LegPrices.describe(position) + ". " + position.obstacle.remedy()
-                                    : ""));
+                            + shard.account().accountId() + ": " + position.obstacle.meaning());
         }
     }
 
