@@ -128,6 +128,7 @@
             <validValue name="TRADE_ENDED">92</validValue>
             <validValue name="HEDGE_BLOCKED">93</validValue>
             <validValue name="HEDGED_LEG">94</validValue>
+            <validValue name="DIFFERENT_ASSETS">95</validValue>
         </enum>
         <enum name="StateCause" encodingType="uint8" description="Why a trading state changed.">
             <validValue name="COMMAND">1</validValue>

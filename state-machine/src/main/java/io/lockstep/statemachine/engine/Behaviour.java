@@ -350,7 +350,11 @@ public enum Behaviour {
     FUNDING_TIME(
             11,
             "Each owner gets the funding of its own position at the funding time, also if the owners' positions offset each other.",
-            "A payment was divided by the positions at its arrival. An owner who had closed got nothing, and one who had just opened could get many times the payment.");
+            "A payment was divided by the positions at its arrival. An owner who had closed got nothing, and one who had just opened could get many times the payment."),
+    KEPT_LEVERAGE(
+            11,
+            "A leverage request that the venue has rejected is repeated once a minute. On a raise from level 9, strategies keep their shards' requests.",
+            "Entries stayed blocked until an operator repeated the request. After a raise, one strategy's request also changed the leverage of the others.");
 
     private final int level;
     private final String what;

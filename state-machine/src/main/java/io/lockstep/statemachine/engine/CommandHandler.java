@@ -29,6 +29,7 @@ import io.lockstep.statemachine.engine.strategy.Proposals;
 import io.lockstep.statemachine.engine.strategy.StrategyAction;
 import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
+import io.lockstep.statemachine.engine.venue.SharedLeverage;
 
 /** What operators order. */
 final class CommandHandler implements CommandInputs {
@@ -260,6 +261,9 @@ final class CommandHandler implements CommandInputs {
             if (shard != null) {
                 shard.owners().funding().onPositionsChanged(0); // the owners' histories begin with their positions
             }
+        }
+        if (before < Behaviour.OWNED_MONEY.level() && levels.has(Behaviour.KEPT_LEVERAGE)) {
+            SharedLeverage.inherit(state.strategies());
         }
         if (levels.current() != before && levels.has(Behaviour.OWNED_MONEY)) {
             desk.policy().commands().reviewAll();

@@ -183,7 +183,10 @@ public enum RejectReason {
     HEDGE_BLOCKED("a fill of this order could not be hedged now", "lockstep status names the leg and the cause."),
     HEDGED_LEG(
             "the instrument is a leg of the strategy's hedged position",
-            "Set the hedged target to 0, and wait until both legs are flat.");
+            "Set the hedged target to 0, and wait until both legs are flat."),
+    DIFFERENT_ASSETS(
+            "the legs' prices per coin differ by more than 25%, so they are probably different assets with one name",
+            "Choose two markets of the same coin. An open position can still be closed.");
 
     private final String meaning;
     private final String remedy;

@@ -3,17 +3,22 @@ package io.lockstep.statemachine.headline;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.IdleShards;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
+import io.lockstep.statemachine.engine.hedge.LegPrices;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.market.InstrumentStatus;
 import io.lockstep.statemachine.engine.portfolio.OrderSizes;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.risk.Margins;
+import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.venue.LeverageRequest;
 import io.lockstep.statemachine.engine.venue.MarginStatus;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What needs attention on a shard, whether or not a strategy trades it. In the titles, {@code %s} is the shard. */
 public enum ShardWarning {
@@ -32,7 +37,13 @@ public enum ShardWarning {
             "Move the stop nearer, lower the leverage, or reduce the position."),
     NEAR_LIQUIDATION(
             "The position on %s is near its liquidation price",
-            "Deposit funds, or reduce the position. With isolated margin, a deposit counts only after you lower the leverage.");
+            "Deposit funds, or reduce the position. With isolated margin, a deposit counts only after you lower the leverage."),
+    HEDGE_REST(
+            "A hedged position has left a rest on %s that is below the venue's minimum order",
+            "Another owner's opposite position prevents its close, which follows once that has ended. To remove it now, assign it to that owner."),
+    DIFFERENT_ASSETS(
+            "The legs of a hedged position on %s are probably different assets",
+            "Their prices per coin differ by more than 25%, so the position cannot open or grow. Choose two markets of the same coin.");
 
     private static final long FUTURE_NOTICE_NS = TimeUnit.DAYS.toNanos(7);
 
@@ -52,13 +63,38 @@ public enum ShardWarning {
         return advice;
     }
 
+    /** The markets and prices for {@link #DIFFERENT_ASSETS}, as a sentence. */
+    public static String legPrices(EngineState state, Shard shard) {
+        return withDifferentAssets(state, shard)
+                .map(position -> LegPrices.describe(position) + ". ")
+                .collect(Collectors.joining());
+    }
+
+    private static Stream<HedgedPosition> withDifferentAssets(EngineState state, Shard shard) {
+        return hedges(shard)
+                .filter(position -> position.first().shard() == shard
+                        && !(position.isFlat() && isStopped(state.strategies().find(position.ownerId())))
+                        && LegPrices.areFarApart(state, position));
+    }
+
+    private static boolean isStopped(@Nullable StrategySlot slot) {
+        return slot == null || slot.isStopped();
+    }
+
+    private static Stream<HedgedPosition> hedges(Shard shard) {
+        return Stream.iterate(shard.owners().operator(), Objects::nonNull, Owner::next)
+                .flatMap(owner -> Stream.ofNullable(owner.hedge()));
+    }
+
     /** Finds the warnings in one state of the engine. */
     public static final class Finder {
+        private final EngineState state;
         private final long nowNs;
         private final Margins margins;
         private final Protection protection;
 
         public Finder(EngineState state) {
+            this.state = state;
             nowNs = state.clock().nowNs();
             margins = new Margins(state);
             protection = new Protection(state);
@@ -72,6 +108,9 @@ public enum ShardWarning {
                     .filter(warning -> !IdleShards.isDormant(shard)
                             && switch (warning) {
                                 case REMAINDER -> hasRemainder(shard);
+                                case HEDGE_REST -> hedges(shard).anyMatch(position -> hasRest(position, shard));
+                                case DIFFERENT_ASSETS ->
+                                    withDifferentAssets(state, shard).findAny().isPresent();
                                 case DELISTING -> endsSoon(shard.instrument());
                                 case CLOSED -> lots != 0 && shard.instrument().status() != InstrumentStatus.TRADING;
                                 case LEVERAGE ->
@@ -82,6 +121,14 @@ public enum ShardWarning {
                                             && Stream.of(protection.positions(shard))
                                                     .anyMatch(each -> margin.preempts(each, lots));
                             });
+        }
+
+        /** While the position has a target, its next slice takes the rest along. */
+        private static boolean hasRest(HedgedPosition position, Shard shard) {
+            return position.isFlat()
+                    && position.targetLots() == 0
+                    && Stream.of(position.first(), position.second())
+                            .anyMatch(leg -> leg.shard() == shard && leg.hasOffsetRest());
         }
 
         /** A perpetual has an expiry only once its delisting is announced. A dated future always has one. */

@@ -100,9 +100,12 @@ public final class StatusReader {
 
     private String text(ShardWarning warning, Shard shard) {
         return warning.title(names.shard(shard.shardId())) + ". "
-                + (warning == ShardWarning.NEAR_LIQUIDATION
-                        ? MarginNeed.of(state, shard).text() + " "
-                        : "") + warning.advice();
+                + switch (warning) {
+                    case NEAR_LIQUIDATION -> MarginNeed.of(state, shard).text() + " ";
+                    case DIFFERENT_ASSETS -> ShardWarning.legPrices(state, shard);
+                    default -> "";
+                }
+                + warning.advice();
     }
 
     private TradingStatus.Position position(OwnedPosition position) {

@@ -57,7 +57,7 @@ abstract class VenueEncoder extends ExternalEncoder implements VenueOutputs {
                 .requestId(request.id())
                 .marginMode(onWire(mode))
                 .leverage(request.leverage())
-                .isPending(SnapshotRows.flag(request.isPending()));
+                .isPending(SnapshotRows.flag(request.awaitsResult()));
         say(shard.account().holderSessionId(), leverage.encodedLength());
     }
 

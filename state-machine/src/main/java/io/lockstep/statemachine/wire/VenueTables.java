@@ -62,7 +62,7 @@ final class VenueTables {
                 .leverage(request.leverage())
                 .requestId(request.id())
                 .requestedNs(request.requestedNs())
-                .isPending(SnapshotRows.flag(request.isPending()))
+                .isPending(SnapshotRows.flag(request.awaitsResult()))
                 .venueCode(request.code())
                 .prepaidUntilNs(shard.accounts().prepaidUntilNs())
                 .lastFillNs(shard.accounts().lastFillNs()));
@@ -88,6 +88,8 @@ final class VenueTables {
                         row.requestedNs());
         if (row.isPending() == 0) {
             shard.leverageRequest().finish(row.venueCode());
+        } else if (row.venueCode() != 0) {
+            shard.leverageRequest().retry(row.requestId(), row.requestedNs(), row.venueCode());
         }
         if (row.requestId() != 0) {
             shard.account().markLeverageRequested();

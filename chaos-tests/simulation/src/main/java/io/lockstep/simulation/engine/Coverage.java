@@ -30,6 +30,7 @@ final class Coverage implements RiskTrace {
             RejectReason.TRADE_ENDED,
             RejectReason.HEDGE_BLOCKED,
             RejectReason.HEDGED_LEG,
+            RejectReason.DIFFERENT_ASSETS,
             RejectReason.LEVERAGE_DIFFERS,
             RejectReason.LEVERAGE_LIMIT,
             RejectReason.SIGNAL_DUPLICATE,

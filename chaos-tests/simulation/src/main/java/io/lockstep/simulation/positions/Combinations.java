@@ -73,9 +73,8 @@ public final class Combinations {
 
     /** A change from outside that no gateway sees is a ledger difference. */
     private static boolean hides(Action added, Action outside) {
-        final boolean isRetired = added.kind() == Kind.RETIRE_PAIR && added.shardId() == outside.shardId();
-        return outside.kind() == Kind.WITHDRAWAL
-                ? isRetired || added.shutsDown()
-                : outside.kind() == Kind.OUTSIDE_TRADE && isRetired;
+        return added.kind() == Kind.RETIRE_PAIR
+                && added.shardId() == outside.shardId()
+                && (outside.kind() == Kind.WITHDRAWAL || outside.kind() == Kind.OUTSIDE_TRADE);
     }
 }

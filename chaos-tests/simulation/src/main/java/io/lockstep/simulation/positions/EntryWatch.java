@@ -20,6 +20,7 @@ import io.lockstep.simulation.world.SimulatedStrategies;
 import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.simulation.world.World;
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.IdleShards;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
@@ -98,13 +99,15 @@ final class EntryWatch {
                 retired -> requestedLeverage
                         .keySet()
                         .removeIf(id -> retired.scopeKind() == Scope.STRATEGY && retired.scopeId() == id));
-        if (!step.isChecked()) {
-            firstCheckedOrderId = step.state().orders().nextOrderId();
+        if (!step.state().levels().has(Behaviour.OWNED_MONEY)) {
             IntStream.range(0, TradedWorld.SHARDS)
                     .mapToObj(step.state().shards()::find)
                     .filter(Objects::nonNull)
                     .forEach(shard -> inheritedLeverage.put(
                             shard.shardId(), shard.leverageRequest().leverage()));
+        }
+        if (!step.isChecked()) {
+            firstCheckedOrderId = step.state().orders().nextOrderId();
         } else {
             step.onOutputs(new ProposalRejectedDecoder(), rejection -> checkRejection(rejection, step));
             step.onOutputs(new FillAppliedDecoder(), fill -> checkLeverage(fill, step.state()));
@@ -158,8 +161,9 @@ final class EntryWatch {
         }
         final Long requested = requestedLeverage.get(order.strategyId());
         final int leverage = fills.of(fill).leverage();
+        final var owner = order.shard().owners().get(order.strategyId());
         final boolean isInherited = inheritedLeverage.getOrDefault(fill.shardId(), 0) == leverage
-                && order.shard().owners().get(order.strategyId()).leverage() == 0;
+                && (owner.leverage() == 0 || owner.hasInheritedLeverage());
         if (requested != null
                 && requested != leverage
                 && !isInherited

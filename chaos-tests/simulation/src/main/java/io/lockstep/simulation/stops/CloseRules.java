@@ -152,7 +152,8 @@ final class CloseRules {
     /** A portfolio that is itself closing or reversing its position, or has only a remainder, keeps the target of its next trade. */
     private boolean isLeaving(Holding holding) {
         return holding.isPortfolio
-                && (!holding.hasArmedStop()
+                && ((holding.hadStop && !holding.hasArmedStop())
+                        || holding.isTooSmall(holding.exitSide())
                         || holding.dueLots(holding.exitSide()) > 0
                         || closes.stream().anyMatch(each -> each.holding == holding));
     }

@@ -70,6 +70,9 @@ record ShardAlerts(EngineState state, Names names, ScopeLabels labels) {
         final MarginStatus margin = new Margins(state).status(shard);
         return switch (warning) {
             case REMAINDER -> alert(shard, warning, Topic.ACCOUNT, "remainder-" + name, "");
+            case HEDGE_REST -> alert(shard, warning, Topic.ACCOUNT, name + "/rest", "");
+            case DIFFERENT_ASSETS ->
+                alert(shard, warning, Topic.HEDGE_BLOCKED, name + "/assets", ShardWarning.legPrices(state, shard));
             case DELISTING -> delisting(shard);
             case CLOSED -> alert(shard, warning, Topic.DELISTING, name + "/closed", "");
             case LEVERAGE -> alert(shard, warning, Topic.MARGIN, name + "/leverage", margin.text() + ". ");

@@ -94,6 +94,15 @@ public final class HedgeLeg {
         return !OrderSizes.isTradable(shard, lotsOf(-units()));
     }
 
+    /** Whether it holds whole steps of a derivative that are below the minimum order, because another owner offsets them. */
+    public boolean hasOffsetRest() {
+        final long lots = OrderSizes.toStep(shard, lotsOf(units()));
+        return lots != 0
+                && !shard.instrument().kind().isSpot()
+                && Long.signum(lots) * shard.position().lots() < Math.abs(lots)
+                && isFlat();
+    }
+
     /** The part of the position that a side closes, and that no immediate order is closing yet. */
     long freeLots(Side side) {
         return Math.max(0, lotsOf(-side.sign() * units() - inFlightUnits(side)));

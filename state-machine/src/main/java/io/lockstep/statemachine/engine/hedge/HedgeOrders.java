@@ -155,7 +155,10 @@ final class HedgeOrders {
                     position.ownerId(),
                     shard,
                     "the hedged position waits for " + shard.instrument().symbol() + " in account "
-                            + shard.account().accountId() + ": " + position.obstacle.meaning());
+                            + shard.account().accountId() + ": " + position.obstacle.meaning()
+                            + (position.obstacle == RejectReason.DIFFERENT_ASSETS
+                                    ? ". " + LegPrices.describe(position) + ". " + position.obstacle.remedy()
+                                    : ""));
         }
     }
 

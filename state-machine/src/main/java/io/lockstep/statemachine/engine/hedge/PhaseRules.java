@@ -84,7 +84,19 @@ final class PhaseRules implements HedgeRules {
         position.mustReduce = false;
         position.first().closesAlone = false;
         position.second().closesAlone = false;
+        if (position.targetUnits == 0) {
+            closeRestLater(position.first());
+            closeRestLater(position.second());
+        }
         position.wakeOwner();
+    }
+
+    /** A derivative's minimum order applies to a rest only while another owner offsets it, so the close waits for that to end. */
+    private void closeRestLater(HedgeLeg leg) {
+        if (leg.hasOffsetRest()) {
+            exits().cancelRemainders(leg.shard(), leg.ownerId());
+            exits().keepClosing(leg.shard(), leg.ownerId());
+        }
     }
 
     private void updateSide(HedgedPosition position) {

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.hedge;
 
+import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Book;
@@ -14,12 +15,14 @@ import io.lockstep.statemachine.engine.order.SyntheticOrders;
  * reserves the slice, and the hedges that the open orders of other positions will need.
  */
 final class SliceAdmission {
+    private final EngineState state;
     private final SyntheticOrders open;
     private final Hedges hedges;
     private final HedgeOrders orders;
 
     SliceAdmission(ExitParts parts, HedgeOrders orders) {
-        open = parts.state().orders();
+        state = parts.state();
+        open = state.orders();
         hedges = parts.strategies().hedges();
         this.orders = orders;
     }
@@ -28,6 +31,8 @@ final class SliceAdmission {
         final HedgeLeg first = position.first();
         if (lots <= first.freeLots(side)) {
             return orders.checkSlice(position, first, HedgeRole.SLICE, side, lots);
+        } else if (LegPrices.areFarApart(state, position)) {
+            return RejectReason.DIFFERENT_ASSETS;
         }
         reserveOtherHedges(position, 1);
         final RejectReason reason = orders.checkSlice(position, first, HedgeRole.SLICE, side, lots);
@@ -43,6 +48,9 @@ final class SliceAdmission {
         final HedgeRole role = newLots > 0 ? HedgeRole.SLICE : HedgeRole.PLANNED_HEDGE;
         if (lots <= second.freeLots(side)) {
             return orders.checkSlice(position, second, role, side, lots);
+        } else if (position.first().freeLots(side.opposite()) < Math.max(1, newLots)
+                && LegPrices.areFarApart(state, position)) {
+            return RejectReason.DIFFERENT_ASSETS;
         }
         reserveOtherHedges(position, 1);
         reserve(position.first(), side.opposite(), newLots);

@@ -33,10 +33,11 @@ public final class Owner {
     private static final int CONVERTED_FEE_UNITS = FEES + 8;
     private static final int CONVERTED_FEE_VALUE = FEES + 9;
     private static final int PAUSED_UNTIL_NS = FEES + 10;
+    private static final int INHERITED_LEVERAGE = FEES + 11;
 
     private final int id;
     private final Shard shard;
-    private final long[] state = new long[PAUSED_UNTIL_NS + 1];
+    private final long[] state = new long[INHERITED_LEVERAGE + 1];
     private final OwnPosition own;
     private final Position view;
     private final PositionHistory history = new PositionHistory();
@@ -286,6 +287,17 @@ public final class Owner {
 
     public void setLeverage(MarginMode mode, int leverage) {
         state[LEVERAGE] = mode == MarginMode.ISOLATED ? -leverage : leverage;
+        state[INHERITED_LEVERAGE] = 0;
+    }
+
+    public void inheritLeverage(MarginMode mode, int leverage) {
+        setLeverage(mode, leverage);
+        state[INHERITED_LEVERAGE] = 1;
+    }
+
+    /** Whether its leverage is the shard's request from behaviour level 9, which anyone may have made. */
+    public boolean hasInheritedLeverage() {
+        return state[INHERITED_LEVERAGE] != 0;
     }
 
     /** For the operator: fixes the value of a fee that any owner has paid in a third asset. A venue has one such asset, so only the first is kept. */

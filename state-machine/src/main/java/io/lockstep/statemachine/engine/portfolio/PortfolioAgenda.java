@@ -62,7 +62,11 @@ public final class PortfolioAgenda {
 
     public void repeatLeverage(Shard shard, Owner owner) {
         if (leverage != null) {
+            final boolean isInherited = owner.hasInheritedLeverage();
             leverage.onStrategy(shard, owner.id(), owner.marginMode(), owner.leverage());
+            if (isInherited) {
+                owner.inheritLeverage(owner.marginMode(), owner.leverage());
+            }
         }
     }
 

@@ -89,7 +89,9 @@ public final class LeverageDesk implements PortfolioAgenda.LeverageRequests {
     private void applyTo(Shard shard, TermsChange.Leverage change) {
         for (Owner owner = shard.owners().operator(); owner != null; owner = owner.next()) {
             // A strategy keeps a request that risks less, and repeats it with its next entry.
-            if (owner.leverage() != 0
+            if (owner.hasInheritedLeverage()) {
+                owner.setLeverage(MarginMode.CROSS, 0);
+            } else if (owner.leverage() != 0
                     && (change.leverage() == 0 || !risksMore(change, owner.marginMode(), owner.leverage()))) {
                 owner.setLeverage(change.mode(), change.leverage());
             }
@@ -180,7 +182,7 @@ public final class LeverageDesk implements PortfolioAgenda.LeverageRequests {
         if (!leases.isHolder(shard.account(), sessionId, epoch)) {
             return RejectReason.NOT_LEASE_HOLDER;
         }
-        if (shard.leverageRequest().isPending() && shard.leverageRequest().id() == requestId) {
+        if (shard.leverageRequest().awaitsResult() && shard.leverageRequest().id() == requestId) {
             shard.leverageRequest().finish(code);
             releaseEntries(shard);
         }
@@ -208,10 +210,28 @@ public final class LeverageDesk implements PortfolioAgenda.LeverageRequests {
             final Shard shard = state.shards().find(id);
             if (shard != null
                     && shard.account() == account
-                    && shard.leverageRequest().id() > 0
-                    && (isNewLease || shard.leverageRequest().isPending() || orderMode(shard) != shard.marginMode())) {
-                send(shard);
+                    && shard.leverageRequest().id() > 0) {
+                retryIfRejected(shard);
+                if (isNewLease || shard.leverageRequest().awaitsResult() || orderMode(shard) != shard.marginMode()) {
+                    send(shard);
+                }
             }
+        }
+    }
+
+    /** The cause of a rejection can pass, such as a resting stop. So the request is repeated once a minute, while the limits permit it. */
+    private void retryIfRejected(Shard shard) {
+        final LeverageRequest request = shard.leverageRequest();
+        final long nowNs = state.clock().nowNs();
+        if (request.code() != 0
+                && request.code() != LeverageRequest.ABOVE_LIMIT
+                && !request.awaitsResult()
+                && nowNs >= request.deadlineNs()
+                && !request.isMetBy(shard)
+                && !shard.isRetired()
+                && !exceedsLimit(shard, Owner.OPERATOR, request.leverage())
+                && state.levels().has(Behaviour.KEPT_LEVERAGE)) {
+            request.retry(request.id() + 1, nowNs, request.code());
         }
     }
 

@@ -32,6 +32,12 @@ public final class LeverageRequest {
         code = 0;
     }
 
+    /** Repeats a rejected request. It counts as rejected until it succeeds, so that entries do not wait and its alert stays. */
+    public void retry(long newId, long nowNs, int rejectedCode) {
+        set(newId, mode, leverage, nowNs);
+        code = rejectedCode;
+    }
+
     public void finish(int newCode) {
         isPending = false;
         code = newCode;
@@ -70,7 +76,13 @@ public final class LeverageRequest {
         return requestedNs + TIMEOUT_NS;
     }
 
+    /** Whether entries wait for its first result. */
     public boolean isPending() {
+        return isPending && code == 0;
+    }
+
+    /** Also true while a rejected request is being repeated. */
+    public boolean awaitsResult() {
         return isPending;
     }
 

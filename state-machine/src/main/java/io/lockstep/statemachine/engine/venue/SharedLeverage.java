@@ -6,11 +6,32 @@ import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.protection.OwnerStops;
+import io.lockstep.statemachine.engine.strategy.StrategyRegistry;
+import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import org.jspecify.annotations.Nullable;
 
 /** A venue has one leverage for all owners of a symbol, and for both sides in hedge mode. An open trade keeps it. */
 public final class SharedLeverage {
     private SharedLeverage() {}
+
+    /**
+     * Behaviour level 9 stores only a shard's latest request. Its strategies keep that one when the level is raised, so that a later
+     * request of one strategy does not become the leverage of another.
+     */
+    public static void inherit(StrategyRegistry strategies) {
+        for (int id = 0; id < strategies.end(); id++) {
+            final StrategySlot slot = strategies.find(id);
+            for (int i = 0;
+                    slot != null && !slot.isStopped() && i < slot.shards().end();
+                    i++) {
+                final Shard shard = slot.shards().get(i);
+                final LeverageRequest request = shard.leverageRequest();
+                if (request.exists() && request.code() != LeverageRequest.ABOVE_LIMIT) {
+                    shard.owners().get(id).inheritLeverage(request.mode(), request.leverage());
+                }
+            }
+        }
+    }
 
     /** Whether a strategy has requested other settings than the shard has now. */
     public static boolean differsFor(Shard shard, int ownerId) {
@@ -62,10 +83,14 @@ public final class SharedLeverage {
         return null;
     }
 
+    private static boolean hasOwnRequest(Owner owner) {
+        return owner.leverage() != 0 && !owner.hasInheritedLeverage();
+    }
+
     private static boolean isUsedByOthers(Shard shard, int ownerId) {
         for (Owner owner = shard.owners().operator(); owner != null; owner = owner.next()) {
             if (owner.id() != ownerId
-                    && (ownerId != Owner.OPERATOR || owner.leverage() != 0)
+                    && (ownerId != Owner.OPERATOR || hasOwnRequest(owner))
                     && OwnerStops.lotsOf(shard, owner.id()) != 0) {
                 return true;
             }
@@ -73,7 +98,7 @@ public final class SharedLeverage {
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
             if (order.strategyId() != ownerId
                     && (ownerId != Owner.OPERATOR
-                            || shard.owners().get(order.strategyId()).leverage() != 0)
+                            || hasOwnRequest(shard.owners().get(order.strategyId())))
                     && !order.role().reduces()) {
                 return true;
             }
