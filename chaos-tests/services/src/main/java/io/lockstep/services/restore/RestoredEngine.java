@@ -27,7 +27,7 @@ public final class RestoredEngine {
             Object step) {}
 
     private final Queue<Pair> pending = new ArrayDeque<>();
-    private final Map<Object, Object> counterparts = new IdentityHashMap<>(4_096);
+    private final IdentityHashMap<Object, Object> counterparts = new IdentityHashMap<>(4_096);
     private final List<String> differences = new ArrayList<>();
 
     private RestoredEngine() {}
