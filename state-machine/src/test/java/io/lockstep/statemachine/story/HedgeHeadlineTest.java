@@ -64,6 +64,13 @@ final class HedgeHeadlineTest {
     }
 
     @Test
+    void shouldNotCallFillHedgingBlockedBeforeItsSpotLegHasCoins() {
+        run("portfolio 2 bot: 1 0; claim 2; start 2; decide 2 seq=1 at=1000000 | HEDGE_FILLS 1 key=0");
+        assertThat(HedgeFigures.positions(state())).hasSize(1);
+        assertThat(HedgeProblem.of(state())).isEmpty();
+    }
+
+    @Test
     void shouldNameAnImbalanceAtOnceAfterARestore() {
         run(FIRST_FILL + "member 0 10; log-loss");
         assertThat(headline().alerts()).singleElement().asString().contains("+10 BTC", "may have lost records");

@@ -61,9 +61,15 @@ final class OwnOrders implements OrderDesk.HedgeGuard {
         if (position.hedgesFills
                 && position.first().isIdle()
                 && position.obstacle == RejectReason.NONE
-                && isAllowed(position, Side.BUY, 0)) {
+                && (canOnlySell(position) || isAllowed(position, Side.BUY, 0))) {
             isAllowed(position, Side.SELL, 0); // records the obstacle that rejects the owner's orders
         }
+    }
+
+    /** A spot leg without coins hedges no purchase. That is no obstacle, because the owner can still sell. */
+    private static boolean canOnlySell(HedgedPosition position) {
+        final HedgeLeg second = position.second();
+        return position.hasPhase() && second.shard().instrument().kind().isSpot() && second.isFlat();
     }
 
     private void review(HedgedPosition position, HedgeLeg leg) {
