@@ -6,9 +6,12 @@ import io.lockstep.simulation.world.ModelledVenue;
 import io.lockstep.simulation.world.TradedMarket;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.hedge.HedgeSetting;
 import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import java.util.HashMap;
@@ -24,6 +27,40 @@ final class Causes {
     /** Covers the longest delay of a retry. */
     private static final long FAILURE_MEMORY_NS = 12 * VirtualTime.SECOND;
 
+    private static final Set<String> FAULTS = Set.of(
+            "NO_GATEWAY",
+            "GATEWAY_BLOCKED",
+            "GATEWAY_FAILOVER",
+            "GATEWAY_NOT_TRADING",
+            "VENUE_UNREACHABLE",
+            "KILL_FILE",
+            "LOW_DISK_SPACE",
+            "SEND_DEADLINE",
+            "IN_DOUBT",
+            "SHARD_IN_DOUBT",
+            "NO_PRICES",
+            "STALE_BOOK",
+            "STALE_PRICES",
+            "VENUE_RATE_LIMIT");
+
+    /** These repeat a command or a request of the user, which other checks follow. */
+    private static final Set<String> REQUESTS = Set.of(
+            "CANCELLED",
+            "SUSPENDED",
+            "STOPPED",
+            "PAUSED",
+            "EXITING",
+            "FAULTED",
+            "BOT_OFFLINE",
+            "BOT_CATCHING_UP",
+            "LEVERAGE",
+            "LEVERAGE_DIFFERS",
+            "SHARED_LEVERAGE",
+            "SHARED_BACKSTOP",
+            "SELF_TRADE",
+            "QUANTITY_BELOW_MINIMUM",
+            "NOTIONAL_BELOW_MINIMUM");
+
     private final Evidence evidence;
 
     /** By shard, when an order was last rejected, not sent, or ended by the venue. */
@@ -31,6 +68,10 @@ final class Causes {
 
     private final Set<Integer> troubledShards = new HashSet<>();
     private Map<Long, Long> unansweredSinceNs = new HashMap<>();
+
+    /** By shard and id, when a request for leverage was first seen. */
+    private final Map<List<Long>, Long> requestedNs = new HashMap<>();
+
     private boolean hasLostRecords;
 
     Causes(Evidence evidence) {
@@ -92,24 +133,11 @@ final class Causes {
     boolean isTrue(Notice notice, EngineState state) {
         final Owner owner = notice.position();
         return switch (notice.cause()) {
-            case "NO_GATEWAY",
-                    "GATEWAY_BLOCKED",
-                    "GATEWAY_FAILOVER",
-                    "GATEWAY_NOT_TRADING",
-                    "VENUE_UNREACHABLE",
-                    "KILL_FILE",
-                    "LOW_DISK_SPACE",
-                    "SEND_DEADLINE",
-                    "IN_DOUBT",
-                    "SHARD_IN_DOUBT",
-                    "NO_PRICES",
-                    "STALE_BOOK",
-                    "STALE_PRICES",
-                    "VENUE_RATE_LIMIT",
-                    "LEVERAGE_PENDING" -> isTroubled(owner);
+            case "LEVERAGE_PENDING" -> isTroubled(owner) || awaitsSameRequest(owner.shard(state));
             case "STALE_VALUATION" -> evidence.world().troubles().affectsAny();
             case "NO_FILL" -> owner.trade(state).stream().anyMatch(this::ordersFail);
-            case "ORDERS_FAIL", "REFUSED" -> ordersFail(owner);
+            case "REFUSED" -> ordersFail(owner);
+            case "ORDERS_FAIL" -> ordersFail(owner) || isInCooldownOfFailure(owner, state);
             case "FAILED_HEDGES", "HEDGE_PAUSED" ->
                 owner.trade(state).stream()
                         .map(Owner::shardId)
@@ -121,34 +149,41 @@ final class Causes {
             case "KILLED",
                     "HALTED",
                     "REDUCING",
-                    "REDUCE_ONLY",
                     "RESTRICTED",
                     "DIFFERENCE",
                     "DRAWDOWN",
                     "DAILY_LOSS",
                     "DAILY_LOSS_UNTIL_MIDNIGHT" -> isRestricted(owner, state) || isTroubled(owner);
-            case "BELOW_MINIMUM" ->
+            case "REDUCE_ONLY" ->
+                isRestricted(owner, state)
+                        || (notice.kind() != Notice.Kind.OBSTACLE
+                                && evidence.market(owner).isSpot());
+            case "BELOW_MINIMUM", "REST" ->
                 Math.abs(evidence.lots(owner)) < 2 * evidence.minLots(owner)
                         || owner.orders(state).anyMatch(each -> each.leavesLots() < 2 * evidence.minLots(owner));
             case "BALANCE", "MARGIN", "LIQUIDATION_DISTANCE" -> lacksFunds(owner, state);
-            // Other checks follow the commands and requests that these causes report.
-            case "CANCELLED",
-                    "SUSPENDED",
-                    "STOPPED",
-                    "PAUSED",
-                    "EXITING",
-                    "FAULTED",
-                    "BOT_OFFLINE",
-                    "BOT_CATCHING_UP",
-                    "LEVERAGE",
-                    "LEVERAGE_DIFFERS",
-                    "SHARED_LEVERAGE",
-                    "SHARED_BACKSTOP",
-                    "SELF_TRADE",
-                    "QUANTITY_BELOW_MINIMUM",
-                    "NOTIONAL_BELOW_MINIMUM" -> true;
-            default -> hasLimit(owner, state, limitOf(notice.cause()));
+            default ->
+                FAULTS.contains(notice.cause())
+                        ? isTroubled(owner)
+                        : REQUESTS.contains(notice.cause()) || hasLimit(owner, state, limitOf(notice.cause()));
         };
+    }
+
+    private boolean isInCooldownOfFailure(Owner owner, EngineState state) {
+        final HedgedPosition hedge = owner.hedge(state);
+        return hedge != null
+                && evidence.nowNs() - failedNs.getOrDefault(owner.shardId(), 0L)
+                        < FAILURE_MEMORY_NS + hedge.get(HedgeSetting.COOLDOWN_NS);
+    }
+
+    /** If the cell keeps replacing its own request, the venue is not the cause. */
+    private boolean awaitsSameRequest(Shard shard) {
+        final long id = shard.leverageRequest().id();
+        return shard.leverageRequest().isPending()
+                && evidence.nowNs()
+                                - requestedNs.computeIfAbsent(
+                                        List.of((long) shard.shardId(), id), _ -> evidence.nowNs())
+                        > VirtualTime.SECOND;
     }
 
     private static @Nullable RiskLimit limitOf(String cause) {
@@ -195,7 +230,7 @@ final class Causes {
                                 venue.account(each).holding(venue.listing(each)).positionLots())))
                 .sum();
         return venue.freeUnits(market) < 2 * neededUnits + (market.isSpot() ? 0 : heldUnits)
-                || venue.account(market).settings().isIsolated(venue.listing(market))
+                || owner.shard(state).marginMode() == MarginMode.ISOLATED
                 || hasLimit(owner, state, RiskLimit.MARGIN_USE_PPM)
                 || hasLimit(owner, state, RiskLimit.LIQUIDATION_DISTANCE_PPM);
     }

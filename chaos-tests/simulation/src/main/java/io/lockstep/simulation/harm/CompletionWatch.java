@@ -93,8 +93,8 @@ final class CompletionWatch {
             step.onInput(new StrategyCommandDecoder(), command -> onCommand(command.strategyId(), command.action()));
         }
         closes.entrySet()
-                .removeIf(each ->
-                        !evidence.isClosable(each.getKey()) || each.getValue() * evidence.lots(each.getKey()) < 0);
+                .removeIf(each -> !evidence.isClosable(each.getKey(), state)
+                        || each.getValue() * evidence.lots(each.getKey()) < 0);
         targets.entrySet().removeIf(each -> isOver(each.getKey(), each.getValue(), state));
     }
 
@@ -115,7 +115,7 @@ final class CompletionWatch {
     /** An entry is given up after a rejection, which its strategy receives, and after a minute of failures. */
     private boolean isOver(Owner owner, Wanted wanted, EngineState state) {
         if (wanted.lots == 0) {
-            return !evidence.isClosable(owner) || disturbances.existsSince(owner, wanted.sinceNs);
+            return !evidence.isClosable(owner, state) || disturbances.existsSince(owner, wanted.sinceNs);
         }
         return Math.abs(evidence.lots(owner) - wanted.lots) <= evidence.minLots(owner) + Math.abs(wanted.lots) / 500
                 || owner.hedge(state) != null

@@ -44,9 +44,13 @@ record Evidence(World world, ClusterObserver observer, VenueFills fills, PnlWatc
         return Math.abs(lots(owner)) >= minLots(owner) ? Long.signum(lots(owner)) : 0;
     }
 
-    /** Whether an order could close a part of it. A derivative has no minimum value for that. */
-    boolean isClosable(Owner owner) {
-        return market(owner).isSpot() ? side(owner) != 0 : market(owner).inSteps(lots(owner)) != 0;
+    /** Whether it must be closed or reported. A derivative has a minimum order only while other owners offset it, and a single position then waits (rule 8). */
+    boolean isClosable(Owner owner, EngineState state) {
+        final long lots = market(owner).inSteps(lots(owner));
+        final boolean hasMinimum = market(owner).isSpot()
+                || (owner.hedge(state) == null
+                        && Long.signum(lots) * owner.shard(state).position().lots() < Math.abs(lots));
+        return hasMinimum ? side(owner) != 0 : lots != 0;
     }
 
     /** The imbalance that a hedged position may keep: its tolerance or the larger minimum order, and a remainder that the first leg cannot close. */

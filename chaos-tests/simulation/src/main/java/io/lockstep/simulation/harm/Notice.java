@@ -9,6 +9,7 @@ import io.lockstep.statemachine.headline.HedgeFigures;
 import io.lockstep.statemachine.headline.HedgeProblem;
 import io.lockstep.statemachine.headline.Obstacle;
 import io.lockstep.statemachine.headline.Obstacles;
+import io.lockstep.statemachine.headline.ShardWarning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -48,6 +49,13 @@ record Notice(Kind kind, Owner position, String cause) {
                                     position,
                                     problem.leg().equals(problem.second()) ? position.second() : position.first()),
                             problem.cause())));
+        }
+
+        for (HedgedPosition position : HedgeFigures.positions(state)) {
+            Stream.of(position.first(), position.second())
+                    .filter(leg -> leg.hasOffsetRest()
+                            && new ShardWarning.Finder(state).of(leg.shard()).anyMatch(ShardWarning.HEDGE_REST::equals))
+                    .forEach(leg -> found.add(new Notice(Kind.HEDGE_WAITS, Owner.of(position, leg), "REST")));
         }
         return found;
     }

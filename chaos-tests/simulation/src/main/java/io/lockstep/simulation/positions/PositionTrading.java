@@ -104,7 +104,10 @@ public final class PositionTrading {
         if (users.takeShutdown()) {
             shutDown();
         }
-        if (users.takeRestore() && world.upgrade().isEmpty() && loss == null) {
+        if (users.takeRestore()
+                && world.upgrade().isEmpty()
+                && loss == null
+                && !world.cluster().isAnyReplaced()) {
             restore();
         }
         pollLoss();

@@ -168,10 +168,15 @@ final class HedgeOrders {
         if (isAtMarket || leg.failures > 1) {
             proposal.market();
         } else {
-            proposal.limit(limitTicks(leg, side, position.get(HedgeSetting.SLIPPAGE_PPM)))
-                    .timeInForce(TimeInForce.IOC);
+            proposal.limit(limitTicks(leg, side, slippagePpm(position, leg))).timeInForce(TimeInForce.IOC);
         }
         return send(position, leg, proposal);
+    }
+
+    /** The price collar would reject a limit beyond it. It is measured from the mid price, so half of it is left for the spread. */
+    private static long slippagePpm(HedgedPosition position, HedgeLeg leg) {
+        final long ppm = position.get(HedgeSetting.SLIPPAGE_PPM);
+        return position.hasPhase() ? Math.min(ppm, leg.shard().limit(RiskLimit.PRICE_COLLAR_PPM) / 2) : ppm;
     }
 
     /** It stops short of the cell's own quote, which is displaced only if it has the best price. */

@@ -110,6 +110,7 @@ public final class HedgedPosition {
     void beginPhases() {
         side = first.isFlat() ? 0 : Long.signum(first.units());
         phase = Phase.after(this);
+        growAtNs = Math.min(growAtNs, all.nowNs() + get(HedgeSetting.COOLDOWN_NS));
     }
 
     /** False at behaviour level 10. */
@@ -222,6 +223,9 @@ public final class HedgedPosition {
                     setting.parameterName() + " must be " + setting.range() + ", but is " + value);
         }
         if (get(setting) != value) {
+            if (setting == HedgeSetting.COOLDOWN_NS && growAtNs > all.nowNs() && hasPhase()) {
+                growAtNs += value - get(setting); // settings are chained to the request that has begun the cooldown
+            }
             settings[setting.ordinal()] = value;
             markChanged();
         }

@@ -39,6 +39,8 @@ final class PhaseRules implements HedgeRules {
             finish(position);
         } else if (position.isNearLiquidation && !position.isFlat()) {
             position.end(Urgency.URGENT);
+        } else if (hasClosableRest(position)) {
+            position.end(Urgency.EXIT);
         }
         if (position.isUrgent()) {
             position.coolDown();
@@ -84,19 +86,21 @@ final class PhaseRules implements HedgeRules {
         position.mustReduce = false;
         position.first().closesAlone = false;
         position.second().closesAlone = false;
-        if (position.targetUnits == 0) {
-            closeRestLater(position.first());
-            closeRestLater(position.second());
-        }
+
         position.wakeOwner();
     }
 
-    /** A derivative's minimum order applies to a rest only while another owner offsets it, so the close waits for that to end. */
-    private void closeRestLater(HedgeLeg leg) {
-        if (leg.hasOffsetRest()) {
-            exits().cancelRemainders(leg.shard(), leg.ownerId());
-            exits().keepClosing(leg.shard(), leg.ownerId());
+    /** A rest below the minimum order becomes tradable without a fill, as when an offsetting owner leaves. A stopped strategy would never close it. */
+    private boolean hasClosableRest(HedgedPosition position) {
+        final HedgeLeg first = position.first();
+        if (position.phase != Phase.FLAT
+                || position.hedgesFills
+                || first.units() != first.knownUnits
+                || first.isFlat()) {
+            return false;
         }
+        final StrategySlot slot = state.strategies().find(position.ownerId());
+        return slot == null || slot.state() != StrategyState.RUNNING;
     }
 
     private void updateSide(HedgedPosition position) {

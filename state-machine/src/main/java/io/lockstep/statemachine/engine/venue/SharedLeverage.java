@@ -2,6 +2,8 @@ package io.lockstep.statemachine.engine.venue;
 
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
+import io.lockstep.statemachine.engine.hedge.Phase;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.Owner;
@@ -87,11 +89,21 @@ public final class SharedLeverage {
         return owner.leverage() != 0 && !owner.hasInheritedLeverage();
     }
 
+    /** Its next slice, or the hedge of one, needs the settings that the shard has now. */
+    private static boolean isEnteringHedge(Shard shard, Owner owner) {
+        final HedgedPosition position = owner.hedge();
+        return position != null
+                && position.hasPhase()
+                && (position.phase() != Phase.FLAT || position.hedgesFills())
+                && owner.leverage() != 0
+                && !differsFor(shard, owner.id());
+    }
+
     private static boolean isUsedByOthers(Shard shard, int ownerId) {
         for (Owner owner = shard.owners().operator(); owner != null; owner = owner.next()) {
             if (owner.id() != ownerId
                     && (ownerId != Owner.OPERATOR || hasOwnRequest(owner))
-                    && OwnerStops.lotsOf(shard, owner.id()) != 0) {
+                    && (OwnerStops.lotsOf(shard, owner.id()) != 0 || isEnteringHedge(shard, owner))) {
                 return true;
             }
         }
