@@ -85,7 +85,13 @@ public record Action(long atMs, Kind kind, int shardId, int seed) {
         FEED_DOWN(0),
         REJECTIONS(0),
         MARGIN_WITHDRAWAL(0),
-        TREND(0);
+        TREND(0),
+        WORKED_ORDER(0),
+        FILTERS(0),
+        HISTORY(0),
+        UNCHECKED_COMMAND(0),
+        MONITORING(0),
+        MARGIN_CALL(0);
 
         private final int weight;
 

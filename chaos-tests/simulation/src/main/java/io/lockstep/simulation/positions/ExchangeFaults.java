@@ -12,11 +12,14 @@ import io.lockstep.statemachine.headline.HedgeFigures;
 import io.lockstep.venue.exchange.listing.Listing;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** What the exchanges and the market do to a world with programs. Each fault lasts up to 25 s, and prices move on meanwhile. */
 final class ExchangeFaults {
@@ -90,9 +93,19 @@ final class ExchangeFaults {
                         List.of(),
                         isOn -> setClosed(world.venue(market).listing(market), isOn));
             case MARGIN_WITHDRAWAL -> withdraw(market, random.nextInt(50, 100));
+            case MARGIN_CALL -> withdraw(largestHedgedDerivative().orElse(market), random.nextInt(97, 101));
             case TREND -> trend((random.nextBoolean() ? 1 : -1) * random.nextLong(1_000, 4_000));
             default -> throw new IllegalArgumentException(kind + " is no fault of an exchange");
         };
+    }
+
+    private Optional<TradedMarket> largestHedgedDerivative() {
+        return HedgeFigures.positions(world.engine()).stream()
+                .flatMap(each -> Stream.of(each.first(), each.second()))
+                .filter(leg -> !leg.shard().instrument().kind().isSpot())
+                .max(Comparator.comparingLong(
+                        leg -> Math.abs(leg.shard().position().costUnits())))
+                .map(leg -> world.markets().get(leg.shard().shardId()));
     }
 
     private Runnable trouble(List<TradedMarket> affected, List<TradedMarket> silent, Consumer<Boolean> fault) {

@@ -35,6 +35,18 @@ record ManualOrders(World world, Console console, int shardId, SplittableRandom 
         place(side, lots(), " price=" + away(-side) + oneIn(5, " reduceOnly") + oneIn(8, " expiresAfter=3s"));
     }
 
+    /** An order that the engine works in several attempts. */
+    void worked() {
+        final int side = exitSide();
+        final long partLots = lots();
+        final String options = switch (random.nextInt(3)) {
+            case 0 -> " price=" + TradedWorld.price(bid()) + " displayQuantity=" + traded().quantity(partLots);
+            case 1 -> " twapDuration=2s twapSlices=" + random.nextInt(2, 5);
+            default -> " price=" + TradedWorld.price(bid()) + " timeInForce=IOC retries=3";
+        };
+        place(side, 2 * partLots + lots(), options + oneIn(3, " reduceOnly"));
+    }
+
     void bracket() {
         final int side = entrySide();
         place(

@@ -56,7 +56,13 @@ public final class ProgramScript {
             new Feature(20, 10_000, Kind.FEED_DOWN),
             new Feature(15, 10_000, Kind.REJECTIONS),
             new Feature(8, 20_000, Kind.SHUTDOWN, Kind.FAILOVER_AT_CANCEL),
-            new Feature(8, 20_000, Kind.RESTORE));
+            new Feature(8, 20_000, Kind.RESTORE),
+            new Feature(15, 2_500, Kind.WORKED_ORDER),
+            new Feature(20, 4_000, Kind.FILTERS),
+            new Feature(20, 2_000, Kind.HISTORY),
+            new Feature(15, 1_000, Kind.UNCHECKED_COMMAND),
+            new Feature(50, 5_000, Kind.MONITORING),
+            new Feature(20, 8_000, Kind.MARGIN_CALL));
 
     private ProgramScript() {}
 

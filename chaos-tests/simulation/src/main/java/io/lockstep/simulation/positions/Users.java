@@ -235,6 +235,7 @@ public final class Users {
     private void performWithPrograms(Action action, RiskCommands risk, SplittableRandom random) {
         final TradedMarket market = world.markets().get(action.shardId());
         final int program = random.nextInt(Programs.FIRST, Programs.END);
+        final RareInputs rare = new RareInputs(world, market, random);
         switch (action.kind()) {
             case DECISION -> observer.onAction(programs().decide(program, market.id(), random));
             case REDEFINE -> observer.onAction(programs().redefine(program, market.id(), random));
@@ -242,6 +243,11 @@ public final class Users {
             case JOINT_JUMP -> jumpAll(random.nextLong(-JOINT_JUMP_PPM, JOINT_JUMP_PPM));
             case DELEVERAGING -> deleverage(market, random.nextBoolean() ? 1_000_000 : 400_000);
             case RESTORE -> isRestoreDue = true;
+            case WORKED_ORDER -> new ManualOrders(world, console, market.id(), random).worked();
+            case FILTERS -> run("the feed reports new filters of shard " + market.id(), rare::tightenFilters);
+            case HISTORY -> run("a portfolio gets earlier bars of shard " + market.id(), rare::supplyHistory);
+            case UNCHECKED_COMMAND -> run("an unchecked command for shard " + market.id(), rare::sendUncheckedCommand);
+            case MONITORING -> rare.readLimitUse();
             default -> exchanges.strike(action.kind(), market, random);
         }
     }

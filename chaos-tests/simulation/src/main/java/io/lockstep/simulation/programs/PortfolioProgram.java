@@ -4,6 +4,7 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.bot.IntentKind;
 import io.lockstep.statemachine.engine.hedge.HedgeSetting;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
+import io.lockstep.strategyapi.Bars;
 import io.lockstep.strategyapi.Fill;
 import io.lockstep.strategyapi.Hedge;
 import io.lockstep.strategyapi.Instrument;
@@ -11,6 +12,7 @@ import io.lockstep.strategyapi.Param;
 import io.lockstep.strategyapi.Portfolio;
 import io.lockstep.strategyapi.PortfolioStrategy;
 import io.lockstep.strategyapi.State;
+import io.lockstep.strategyapi.Trade;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -33,6 +35,7 @@ public final class PortfolioProgram implements PortfolioStrategy {
     private final Param decision;
     private final State state;
     private final State orderIds;
+    private final State readings;
 
     public PortfolioProgram(Portfolio portfolio, StrategyContext context) {
         this.portfolio = portfolio;
@@ -41,6 +44,30 @@ public final class PortfolioProgram implements PortfolioStrategy {
         decision = portfolio.param(Programs.DECISION, 0, 0, Integer.MAX_VALUE);
         state = portfolio.state("state", 4);
         orderIds = portfolio.state("orderIds", 4);
+        readings = portfolio.state("readings", 1);
+        portfolio.timeframe("1s", 1);
+        portfolio.timeframe("7s", 0);
+    }
+
+    /** It stores what it reads, so that members disagree if a reading differs after a restore. */
+    @Override
+    public void onBar(Bars bars) {
+        if (bars.instrument().isFlat()) {
+            return;
+        }
+        final Instrument instrument = bars.instrument();
+        final Trade trade = instrument.trade();
+        readings.set(
+                0,
+                Objects.hash(
+                        readings.get(0),
+                        bars.close(),
+                        portfolio.cash(),
+                        instrument.openOrders(),
+                        instrument.pnl(),
+                        instrument.stopPrice(),
+                        trade.entries(),
+                        trade.realisedPnl()));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.lockstep.simulation.programs;
 
+import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.PairsSelectedEncoder;
 import io.lockstep.codecs.log.PortfolioDefinedEncoder;
 import io.lockstep.codecs.log.StrategyAction;
@@ -85,6 +86,12 @@ public final class Programs {
                 set(PAIR, "enterPpm", -1_000_000);
             } else if (id != BOT) {
                 set(id, STYLE, styles[id]);
+            }
+            if (id != TICK && id != PAIR && styles[id] / BASE % 4 == 0) {
+                set(
+                        id,
+                        "capital" + Unit.DECIMAL_SUFFIX,
+                        Math.min(9_000, 3 * Style.of(styles[id]).maxUsdt()) * 100_000_000);
             }
             desk.say(desk.begin(new StrategyCommandEncoder()).strategyId(id).action(StrategyAction.START));
         }

@@ -3,10 +3,14 @@ package io.lockstep.simulation.programs;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.bot.IntentKind;
+import io.lockstep.statemachine.engine.hedge.HedgeSetting;
+import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.TimeInForce;
+import io.lockstep.statemachine.engine.order.TriggerBy;
+import io.lockstep.statemachine.engine.strategy.Hedging;
 import io.lockstep.statemachine.engine.strategy.Parameter;
 import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.Strategy;
@@ -14,6 +18,7 @@ import io.lockstep.statemachine.engine.strategy.StrategyContext;
 import io.lockstep.statemachine.engine.strategy.Variable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 
@@ -118,7 +123,7 @@ public final class TickProgram implements Strategy {
                 context.leverage(shard, 5, random.nextBoolean());
             }
             final Proposal entry = submit(shard, side, style.lots(shard, random));
-            switch (random.nextInt(5)) {
+            switch (random.nextInt(6)) {
                 case 0 ->
                     entry.limit(Style.near(shard, random))
                             .timeInForce(TimeInForce.IOC)
@@ -126,6 +131,12 @@ public final class TickProgram implements Strategy {
                 case 1 -> entry.market().retryUnsentFor(VirtualTime.SECOND);
                 case 2 -> entry.stop(style.away(shard, side.sign(), random));
                 case 3 -> entry.market().stopAt(style.away(shard, -side.sign(), random));
+                case 4 -> {
+                    entry.market().leads(ListKind.OTO);
+                    context.submit(shard, side.opposite(), entry.quantityLots())
+                            .stop(style.away(shard, -side.sign(), random))
+                            .reduceOnly(true);
+                }
                 default ->
                     entry.market()
                             .stopAt(style.away(shard, -side.sign(), random))
@@ -148,10 +159,20 @@ public final class TickProgram implements Strategy {
             final Side side = exitSide(shard);
             final Proposal exit =
                     context.submit(shard, side, Math.abs(heldLots(shard))).reduceOnly(true);
-            if (random.nextInt(4) == 0) {
-                exit.takeProfit(note(IntentKind.TAKE_PROFIT, style.away(shard, -side.sign(), random)));
-            } else {
-                exit.stop(note(IntentKind.STOP_LOSS, style.away(shard, side.sign(), random)));
+            switch (random.nextInt(6)) {
+                case 0 -> exit.takeProfit(note(IntentKind.TAKE_PROFIT, style.away(shard, -side.sign(), random)));
+                case 1 ->
+                    exit.terms()
+                            .type(OrderType.TRAILING_STOP, 0)
+                            .trigger(TriggerBy.QUOTE, 0, note(IntentKind.TRAILING_STOP, style.stopPpm() / 3));
+                case 2 -> {
+                    exit.limit(note(IntentKind.TAKE_PROFIT, style.away(shard, -side.sign(), random)))
+                            .leads(ListKind.OCO);
+                    context.submit(shard, side, exit.quantityLots())
+                            .stop(style.away(shard, side.sign(), random))
+                            .reduceOnly(true);
+                }
+                default -> exit.stop(note(IntentKind.STOP_LOSS, style.away(shard, side.sign(), random)));
             }
         }
 
@@ -182,7 +203,7 @@ public final class TickProgram implements Strategy {
                     : entrySide(context.shard()).sign();
             final long lots = random.nextInt(5) == 0 ? 0 : side * style.lots(context.shard(), random);
             intents.add(new Intent(IntentKind.HEDGE_TARGET, context.shard().shardId(), lots, 0, second.shardId()));
-            style.hedgeSettings().forEach(context.hedge().target(lots)::set);
+            configure(context.hedge().target(lots));
         }
 
         private void hedgeFills() {
@@ -192,8 +213,14 @@ public final class TickProgram implements Strategy {
                     0,
                     0,
                     legs().getLast().shardId()));
-            style.hedgeSettings().forEach(context.hedge().hedgeFills()::set);
+            configure(context.hedge().hedgeFills());
             quote(context.shard());
+        }
+
+        private void configure(Hedging hedge) {
+            for (Map.Entry<HedgeSetting, Long> each : style.hedgeSettings().entrySet()) {
+                hedge.set(each.getKey(), each.getValue());
+            }
         }
 
         private Proposal submit(Shard leg, Side side, long lots) {

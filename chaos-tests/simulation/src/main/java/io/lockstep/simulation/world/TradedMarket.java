@@ -101,7 +101,7 @@ public record TradedMarket(
     }
 
     /** As a feed defines it in the log. */
-    InstrumentDefinedEncoder define(InstrumentDefinedEncoder message) {
+    public InstrumentDefinedEncoder define(InstrumentDefinedEncoder message) {
         return PlainInstrument.encode(message, id, baseAsset(), MAX_LOTS)
                 .venue(venue)
                 .kind(kind())
