@@ -340,6 +340,42 @@ enum Mutant {
             "an entry does not wait for its leverage",
             Checker.ENTERED,
             engine("order.OrderWorker", "firstAttempt", new Change.LeavesOut("isPending"))),
+    HEDGE_SENT_TWICE(
+            "a hedge is sent again while its order is in flight",
+            Checker.BOUNDED,
+            engine("hedge.HedgeLeg", "inFlightUnits", new Change.DoesNothing())),
+    FAILED_HEDGES_NOT_COUNTED(
+            "failed hedges cause no cooldown and no pause",
+            Checker.BOUNDED,
+            engine("hedge.Balancer", "countFailure", new Change.DoesNothing())),
+    REDUCTION_NOT_FOLLOWED(
+            "a leg that was reduced from outside is bought back",
+            Checker.BOUNDED,
+            engine("hedge.Balancer", "isReduced", new Change.DoesNothing())),
+    SLICE_WITHOUT_HEDGE(
+            "a slice is sent although the second leg cannot trade",
+            Checker.HEDGED,
+            engine("hedge.HedgeOrders", "canHedge", new Change.SaysYes())),
+    SEND_OBSTACLE_IGNORED(
+            "slices continue while the second leg's gateway cannot send",
+            Checker.HEDGED,
+            engine("hedge.Hedges", "onSendObstacle", new Change.DoesNothing())),
+    IMBALANCE_NOT_REPORTED(
+            "a one-sided position raises no alert",
+            Checker.HEDGED,
+            engine("hedge.HedgedPosition", "isOverdue", new Change.DoesNothing())),
+    LIQUIDATION_IGNORED(
+            "a hedged position stays near its liquidation price",
+            Checker.GUARDED,
+            engine("hedge.HedgeDesk", "isNearLiquidation", new Change.DoesNothing())),
+    BALANCE_REPORTED_AS_UNHEDGED(
+            "a balanced position raises the alert of a one-sided one",
+            Checker.ALERTED,
+            engine("hedge.HedgedPosition", "isOverdue", new Change.SaysYes())),
+    WRONG_LEG_BLAMED(
+            "an alert names the leg that can trade",
+            Checker.ALERTED,
+            engine("hedge.HedgeOrders", "passes", new Change.CallsInstead("second", "first"))),
     EXIT_WITHOUT_TIMER(
             "a blocked exit gets no timer for its retry",
             Checker.INVARIANT,
@@ -367,10 +403,15 @@ enum Mutant {
         return checker;
     }
 
-    /** The other defects are sought in worlds without the added features, in which the manual's seeds find them. */
-    boolean needsCombinations() {
-        return this == SHUTDOWN_DROPS_BACKSTOP
-                || EnumSet.range(Checker.FINISHED, Checker.ENTERED).contains(checker);
+    /** The simplest worlds that show it. Later features leave their seeds, which the manual lists, unchanged. */
+    MutantSeed.Worlds worlds() {
+        if (EnumSet.range(Checker.HEDGED, Checker.ALERTED).contains(checker)) {
+            return MutantSeed.Worlds.PROGRAMS;
+        } else if (this == SHUTDOWN_DROPS_BACKSTOP
+                || EnumSet.range(Checker.FINISHED, Checker.ENTERED).contains(checker)) {
+            return MutantSeed.Worlds.COMBINATIONS;
+        }
+        return checker.needsPositions() ? MutantSeed.Worlds.POSITIONS : MutantSeed.Worlds.ORDERS;
     }
 
     List<Mutation> mutations() {

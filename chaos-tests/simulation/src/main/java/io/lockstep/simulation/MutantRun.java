@@ -25,13 +25,11 @@ final class MutantRun {
     }
 
     private final MethodHandle run;
-    private final boolean hasPositions;
-    private final boolean hasCombinations;
+    private final MutantSeed.Worlds worlds;
 
     MutantRun(Mutant mutant) {
         run = load(mutant);
-        hasPositions = mutant.checker().needsPositions();
-        hasCombinations = mutant.needsCombinations();
+        worlds = mutant.worlds();
     }
 
     /** @param who looks: of these only the one who must catch it, if it is among them */
@@ -54,8 +52,10 @@ final class MutantRun {
      */
     Set<Checker> caughtBy(long seed, Set<Checker> checkers) {
         final Set<Checker> by = EnumSet.noneOf(Checker.class);
-        final String names = run(seed, names(checkers));
-        if (!names.isEmpty()) {
+        final boolean needsPrograms = worlds == MutantSeed.Worlds.PROGRAMS;
+        final String names = needsPrograms && !Knobs.hasPrograms(seed) ? "" : run(seed, names(checkers));
+        // A world that also fails without the defect proves nothing.
+        if (!names.isEmpty() && MutantSeed.run(seed, worlds.name(), names).isEmpty()) {
             List.of(names.split(",")).forEach(name -> by.add(Checker.valueOf(name)));
         }
         return by;
@@ -72,8 +72,7 @@ final class MutantRun {
                     .findStatic(
                             loader.loadClass(MutantSeed.class.getName()),
                             "run",
-                            MethodType.methodType(
-                                    String.class, long.class, boolean.class, boolean.class, String.class));
+                            MethodType.methodType(String.class, long.class, String.class, String.class));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(mutant + " cannot be planted", e);
         }
@@ -81,7 +80,7 @@ final class MutantRun {
 
     private String run(long seed, String checkers) {
         try {
-            return (String) run.invokeExact(seed, hasPositions, hasCombinations, checkers);
+            return (String) run.invokeExact(seed, worlds.name(), checkers);
         } catch (Throwable t) {
             throw new IllegalStateException("seed " + seed, t);
         }

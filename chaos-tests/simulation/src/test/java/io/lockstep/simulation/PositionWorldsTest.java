@@ -61,7 +61,11 @@ final class PositionWorldsTest {
                 "KILL_BLOCKS_CLOSE",
                 "SHUTDOWN_DROPS_BACKSTOP",
                 "ADDITION_SURVIVES",
-                "THIRD_ASSET_FEE_OMITTED"
+                "THIRD_ASSET_FEE_OMITTED",
+                "HEDGE_SENT_TWICE",
+                "FAILED_HEDGES_NOT_COUNTED",
+                "SLICE_WITHOUT_HEDGE",
+                "SEND_OBSTACLE_IGNORED"
             })
     @Tag("long")
     void shouldCatchAPlantedDefect(Mutant mutant) {

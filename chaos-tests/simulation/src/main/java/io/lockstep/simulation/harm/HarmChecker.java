@@ -12,6 +12,7 @@ import io.lockstep.simulation.programs.Intent;
 import io.lockstep.simulation.programs.Journal;
 import io.lockstep.simulation.programs.Programs;
 import io.lockstep.simulation.stops.Message;
+import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.ClusterObserver;
 import io.lockstep.simulation.world.LogEntry;
 import io.lockstep.simulation.world.VirtualTime;
@@ -52,6 +53,7 @@ public final class HarmChecker {
     private final StopWatch stops;
     private final HedgeWatch hedges;
     private final TurnoverWatch turnover;
+    private final RestraintWatch restraint;
     private final CompletionWatch completion;
     private final List<Consumer<Step>> listeners = new ArrayList<>();
     private final List<Message> outputs = new ArrayList<>();
@@ -72,6 +74,7 @@ public final class HarmChecker {
         stops = new StopWatch(evidence, deadlines, disturbances);
         hedges = new HedgeWatch(evidence, deadlines, causes, disturbances);
         turnover = new TurnoverWatch(evidence, causes, disturbances);
+        restraint = new RestraintWatch(evidence, disturbances);
         completion = new CompletionWatch(evidence, deadlines, causes, disturbances);
     }
 
@@ -134,15 +137,28 @@ public final class HarmChecker {
             disturbances.onStep(step);
             Journal.take().forEach(each -> onDecision(each, step.isChecked(), state));
             step.onInput(new BotDecisionDecoder(), decision -> onBotDecision(decision, step));
+            checkFaults(step);
             funding.onStep(step);
             losses.onStep(step);
             stops.onStep(step);
             hedges.onStep(step);
             turnover.onStep(step);
+            restraint.onStep(step);
             completion.onStep(step);
             listeners.forEach(each -> each.accept(step));
         }
         outputs.clear();
+    }
+
+    /** Other checks excuse a faulted strategy. A program makes only one mistake: it may hedge the fills of a leg that is already in use. */
+    private void checkFaults(Step step) {
+        for (int id = Programs.FIRST; id < Programs.END && step.isChecked(); id++) {
+            final StrategySlot slot = step.state().strategies().find(id);
+            final Exception fault = slot != null && slot.state() == StrategyState.FAULTED ? slot.lastFault() : null;
+            if (fault != null && !fault.toString().contains("a leg belongs to another hedged position")) {
+                evidence.fail(Checker.ISOLATED, "strategy " + id + " has faulted: " + fault);
+            }
+        }
     }
 
     private void onBotDecision(BotDecisionDecoder message, Step step) {
@@ -192,6 +208,7 @@ public final class HarmChecker {
         reviewedNs = evidence.nowNs();
         stops.review(state);
         hedges.review(state);
+        restraint.review(state);
         completion.review(state);
     }
 

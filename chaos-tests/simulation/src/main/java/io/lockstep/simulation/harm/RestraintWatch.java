@@ -1,0 +1,112 @@
+package io.lockstep.simulation.harm;
+
+import io.lockstep.codecs.log.LeaseRenewDecoder;
+import io.lockstep.codecs.log.LeaseRequestDecoder;
+import io.lockstep.codecs.log.StrategyCommandDecoder;
+import io.lockstep.codecs.outbox.FillAppliedDecoder;
+import io.lockstep.codecs.outbox.PlaceOrderDecoder;
+import io.lockstep.simulation.world.Checker;
+import io.lockstep.simulation.world.VirtualTime;
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.hedge.HedgeSetting;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
+import io.lockstep.statemachine.engine.order.HedgeRole;
+import io.lockstep.statemachine.engine.order.NotSentCause;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.headline.HedgeFigures;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** Once the log shows a failure, a hedged position holds back and alerts. The engine has then seen the failure, so no fault excuses a delay. */
+final class RestraintWatch {
+    /** The manual's 5 s for restoring the balance, and a margin. */
+    private static final long ALERT_NS = 6 * VirtualTime.SECOND;
+
+    private final Evidence evidence;
+    private final Disturbances disturbances;
+    private final Set<Integer> disconnectedAccounts = new HashSet<>();
+    private final Set<Long> sentOrders = new HashSet<>();
+    private final Map<Owner, Long> tradedBackNs = new HashMap<>();
+    private Map<HedgedPosition, Long> oneSidedSinceNs = Map.of();
+
+    RestraintWatch(Evidence evidence, Disturbances disturbances) {
+        this.evidence = evidence;
+        this.disturbances = disturbances;
+    }
+
+    void onStep(Step step) {
+        final EngineState state = step.state();
+        step.onInput(new LeaseRequestDecoder(), request -> disconnectedAccounts.remove(request.accountId()));
+        step.onInput(new LeaseRenewDecoder(), renewal -> {
+            if (renewal.notSentCode() != NotSentCause.DISCONNECTED.code()) {
+                disconnectedAccounts.remove(renewal.accountId());
+            } else if (renewal.epoch()
+                    == state.accounts().get(renewal.accountId()).epoch()) {
+                disconnectedAccounts.add(renewal.accountId());
+            }
+        });
+        step.onInput(new StrategyCommandDecoder(), _ -> tradedBackNs.clear());
+        step.onOutputs(new PlaceOrderDecoder(), place -> {
+            final SyntheticOrder order = state.orders().find(place.orderId());
+            final HedgedPosition position =
+                    order == null ? null : Owner.of(order).hedge(state);
+            if (order != null && position != null && sentOrders.add(order.orderId()) && step.isChecked()) {
+                checkOrder(order, position, step);
+            }
+        });
+        final Map<HedgedPosition, Long> earlier = oneSidedSinceNs;
+        oneSidedSinceNs = new HashMap<>();
+        for (HedgedPosition position : HedgeFigures.positions(state)) {
+            if (step.isChecked() && Math.abs(evidence.imbalanceLots(position)) > evidence.toleratedLots(position)) {
+                oneSidedSinceNs.put(
+                        position, earlier.getOrDefault(position, state.clock().nowNs()));
+            }
+        }
+    }
+
+    private void checkOrder(SyntheticOrder order, HedgedPosition position, Step step) {
+        final long nowNs = step.state().clock().nowNs();
+        final Owner owner = Owner.of(order);
+        final boolean isFirst = order.shard() == position.first().shard();
+        final boolean grows = order.side().sign() * evidence.lots(owner) >= 0;
+        if (order.hedgeRole() == HedgeRole.SLICE && isFirst) {
+            final Owner second = Owner.of(position, position.second());
+            if (disconnectedAccounts.contains(evidence.market(second).accountId())
+                    && (grows || evidence.side(second) != 0)) {
+                evidence.fail(Checker.HEDGED, owner + " sends a slice, although the other leg is disconnected");
+            } else if (grows && nowNs - tradedBackNs.getOrDefault(owner, 0L) < position.get(HedgeSetting.COOLDOWN_NS)) {
+                evidence.fail(Checker.BOUNDED, owner + " sends a slice in the cooldown after a failed hedge");
+            }
+        } else if (order.hedgeRole() == HedgeRole.HEDGE) {
+            if (grows && order.side().sign() * outsideLots(owner, step) < -evidence.toleratedLots(position)) {
+                evidence.fail(Checker.BOUNDED, owner + " buys back what was reduced from outside");
+            } else if (isFirst && !disturbances.existsSince(owner, oneSidedSinceNs.getOrDefault(position, 0L))) {
+                tradedBackNs.put(owner, nowNs);
+            }
+        }
+    }
+
+    /** The change of a position in this step, unless an order of its owner has filled. */
+    private long outsideLots(Owner owner, Step step) {
+        return step.output(new FillAppliedDecoder(), _ -> true)
+                        .flatMap(each -> Evidence.order(each, step.state()))
+                        .filter(each -> Owner.of(each).equals(owner))
+                        .isPresent()
+                ? 0
+                : evidence.pnl().change(owner) / evidence.market(owner).unitsPerLot();
+    }
+
+    void review(EngineState state) {
+        oneSidedSinceNs.forEach((position, sinceNs) -> {
+            final Owner first = Owner.of(position, position.first());
+            if (state.clock().nowNs() - sinceNs > position.get(HedgeSetting.GIVE_UP_NS) + ALERT_NS
+                    && Notice.alerts(state).stream()
+                            .noneMatch(each -> each.kind() == Notice.Kind.UNHEDGED
+                                    && first.trade(state).contains(each.position()))) {
+                evidence.fail(Checker.HEDGED, first + " is one-sided beyond its deadline, without the alert");
+            }
+        });
+    }
+}
