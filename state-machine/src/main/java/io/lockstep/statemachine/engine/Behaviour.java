@@ -354,7 +354,11 @@ public enum Behaviour {
     KEPT_LEVERAGE(
             11,
             "A leverage request that the venue has rejected is repeated once a minute. On a raise from level 9, strategies keep their shards' requests.",
-            "Entries stayed blocked until an operator repeated the request. After a raise, one strategy's request also changed the leverage of the others.");
+            "Entries stayed blocked until an operator repeated the request. After a raise, one strategy's request also changed the leverage of the others."),
+    EXIT_AFTER_PAUSE(
+            11,
+            "A paused strategy that is told to exit handles its overdue bars, schedules and heartbeat at once.",
+            "They waited for another strategy's timer, except on a member that had restarted, so that member diverged.");
 
     private final int level;
     private final String what;

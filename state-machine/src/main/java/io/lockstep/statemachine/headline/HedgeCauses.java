@@ -39,8 +39,7 @@ public final class HedgeCauses {
                 "its gateway is stopping or taking over. It continues once the account is reconciled";
             case "SHARD_IN_DOUBT" ->
                 "an order is in doubt, or the venue has not confirmed the position. Read the gateway's log";
-            case "REDUCE_ONLY" ->
-                "the strategy holds no coins there, and spot cannot be sold short. It can only sell the other leg";
+
             case "STALE_BOOK" -> "its prices are stale. Check the feed and its log";
             case "BALANCE", "MARGIN" -> "its account lacks the funds. Deposit more, or lower the target";
             case "LIQUIDATION_DISTANCE" ->

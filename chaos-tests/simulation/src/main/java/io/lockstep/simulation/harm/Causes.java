@@ -149,15 +149,13 @@ final class Causes {
             case "KILLED",
                     "HALTED",
                     "REDUCING",
+                    "REDUCE_ONLY",
                     "RESTRICTED",
                     "DIFFERENCE",
                     "DRAWDOWN",
                     "DAILY_LOSS",
                     "DAILY_LOSS_UNTIL_MIDNIGHT" -> isRestricted(owner, state) || isTroubled(owner);
-            case "REDUCE_ONLY" ->
-                isRestricted(owner, state)
-                        || (notice.kind() != Notice.Kind.OBSTACLE
-                                && evidence.market(owner).isSpot());
+
             case "BELOW_MINIMUM", "REST" ->
                 Math.abs(evidence.lots(owner)) < 2 * evidence.minLots(owner)
                         || owner.orders(state).anyMatch(each -> each.leavesLots() < 2 * evidence.minLots(owner));
@@ -210,7 +208,7 @@ final class Causes {
                 && limit.tightestOf(state.scopes().of(owner.shard(state), owner.strategyId())) != RiskLimit.NONE;
     }
 
-    /** Whether the account's free USDT, by the venue's ledger, could not pay for twice the target in full. Isolated margin is always tight. */
+    /** Whether the account's free USDT, by the venue's ledger, could not pay for twice the target in full. Isolated margin is always tight, and spot cannot sell what it lacks. */
     private boolean lacksFunds(Owner owner, EngineState state) {
         final TradedMarket market = evidence.market(owner);
         final ModelledVenue venue = evidence.world().venue(market);
@@ -218,7 +216,7 @@ final class Causes {
         if (hedge == null
                 || hedge.hedgesFills()
                 || isTroubled(owner)
-                || (market.isSpot() && evidence.lots(owner) > 0 && hedge.targetLots() == 0)) {
+                || (market.isSpot() && evidence.imbalanceLots(hedge) > Math.max(0, evidence.lots(owner)))) {
             return true;
         }
         final long neededUnits = market.valueUnits(

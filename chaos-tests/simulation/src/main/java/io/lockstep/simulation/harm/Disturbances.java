@@ -13,9 +13,10 @@ import io.lockstep.codecs.log.StrategyCommandDecoder;
 import io.lockstep.codecs.log.StrategyDefinedDecoder;
 import io.lockstep.codecs.log.TradeCloseRequestedDecoder;
 import io.lockstep.codecs.log.TradeStopSetDecoder;
-import io.lockstep.codecs.outbox.FillAppliedDecoder;
 import io.lockstep.codecs.outbox.OrderChangedDecoder;
 import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
+import io.lockstep.statemachine.engine.order.HedgeRole;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** When something other than its owner's requests last acted on each position: an operator, an exit, a limit, the exchange or the margin guard. */
 final class Disturbances {
@@ -40,11 +42,10 @@ final class Disturbances {
     void onStep(Step step) {
         final EngineState state = step.state();
         final Predicate<Owner> isCommanded = commanded(step);
-        final Optional<SyntheticOrder> filled =
-                step.output(new FillAppliedDecoder(), _ -> true).flatMap(each -> Evidence.order(each, state));
+        final Optional<SyntheticOrder> filled = Evidence.filledOrder(step);
         for (Owner owner : evidence.pnl().owners()) {
             final boolean isOwnFill = filled.filter(
-                            each -> Owner.of(each).equals(owner) && !each.role().isExit() && !each.isBackstop())
+                            each -> Owner.of(each).equals(owner) && isAsRequested(each, owner.hedge(state)))
                     .isPresent();
             final StrategySlot slot = state.strategies().find(owner.strategyId());
             if (isCommanded.test(owner)
@@ -55,6 +56,15 @@ final class Disturbances {
                 note(owner, state);
             }
         }
+    }
+
+    /** An owner's own order on a leg that the engine trades is a reduction from outside, too. */
+    private static boolean isAsRequested(SyntheticOrder order, @Nullable HedgedPosition hedge) {
+        return !order.role().isExit()
+                && !order.isBackstop()
+                && (hedge == null
+                        || order.hedgeRole() != HedgeRole.NONE
+                        || (hedge.hedgesFills() && hedge.first().shard() == order.shard()));
     }
 
     void note(Owner owner, EngineState state) {

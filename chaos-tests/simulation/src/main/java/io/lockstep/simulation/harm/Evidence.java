@@ -1,5 +1,6 @@
 package io.lockstep.simulation.harm;
 
+import io.lockstep.codecs.outbox.AnomalyDecoder;
 import io.lockstep.codecs.outbox.FillAppliedDecoder;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.ClusterObserver;
@@ -66,9 +67,13 @@ record Evidence(World world, ClusterObserver observer, VenueFills fills, PnlWatc
         return lots(Owner.of(position, position.first())) + lots(Owner.of(position, position.second()));
     }
 
-    /** The order of a fill, if it is the cell's. */
-    static Optional<SyntheticOrder> order(FillAppliedDecoder fill, EngineState state) {
-        return Optional.ofNullable(state.orders().find(fill.orderId()));
+    /** The order of a step's fill, if it is the cell's. After a restore, the fill of a lost order can have the id of another order. */
+    static Optional<SyntheticOrder> filledOrder(Step step) {
+        return step.output(new FillAppliedDecoder(), _ -> true)
+                .filter(_ -> step.output(
+                                new AnomalyDecoder(), each -> each.kind().name().equals("FILL_OF_UNKNOWN_ORDER"))
+                        .isEmpty())
+                .map(each -> step.state().orders().find(each.orderId()));
     }
 
     void fail(Checker checker, String what) {

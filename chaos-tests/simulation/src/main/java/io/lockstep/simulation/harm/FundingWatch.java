@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Checks that each owner gets the rate times the position that it held at the venue's funding time. */
 final class FundingWatch {
@@ -70,18 +71,24 @@ final class FundingWatch {
         }
     }
 
-    /** If the owners' positions add up to zero, the venue pays nothing, and so reports no time. Nor is a payment from before a level raise known. */
     private double uncertainUnits(Owner owner, long timeNs) {
-        if (timeNs <= uncheckedUntilNs || evidence.pnl().sum(owner.shardId(), each -> unitsAt(each, timeNs)) == 0) {
-            return 2.0
-                    * (double) changes.stream()
-                            .filter(each -> each.owner.equals(owner))
-                            .mapToLong(each -> Math.abs(unitsAt(owner, each.timeNs)))
-                            .max()
-                            .orElse(0);
+        if (timeNs <= uncheckedUntilNs) {
+            // Level 10 kept no positions of the past, so a payment from before a level raise may go to any owner.
+            return 2.0 * largestUnits(each -> each.shardId() == owner.shardId());
+        }
+        if (evidence.pnl().sum(owner.shardId(), each -> unitsAt(each, timeNs)) == 0) {
+            return 2.0 * largestUnits(owner::equals); // the venue pays nothing, and so reports no time
         }
         return (double) Math.abs(unitsAt(owner, timeNs + UNCERTAIN_NS) - unitsAt(owner, timeNs - UNCERTAIN_NS))
                 + (double) Math.abs(unitsAt(owner, timeNs)) / 100;
+    }
+
+    private double largestUnits(Predicate<Owner> owners) {
+        return (double) changes.stream()
+                .filter(each -> owners.test(each.owner))
+                .mapToLong(each -> Math.abs(unitsAt(each.owner, each.timeNs)))
+                .max()
+                .orElse(0);
     }
 
     private long unitsAt(Owner owner, long timeNs) {

@@ -157,7 +157,7 @@ public final class PnlWatch {
 
     /** A strategy's purchase, and its entry in a derivative, belong to that strategy. Exits and spot sales can also take what it does not own. */
     private void checkOwner(FillAppliedDecoder fill, Step step) {
-        final SyntheticOrder order = step.state().orders().find(fill.orderId());
+        final SyntheticOrder order = Evidence.filledOrder(step).orElse(null);
         if (!step.isChecked()
                 || order == null
                 || order.role() != OrderRole.ENTRY

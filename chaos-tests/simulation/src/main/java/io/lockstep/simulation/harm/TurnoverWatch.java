@@ -1,5 +1,6 @@
 package io.lockstep.simulation.harm;
 
+import io.lockstep.codecs.log.AmendOrderDecoder;
 import io.lockstep.codecs.log.StrategyCommandDecoder;
 import io.lockstep.codecs.log.StrategyParameterSetDecoder;
 import io.lockstep.codecs.outbox.FillAppliedDecoder;
@@ -78,6 +79,12 @@ final class TurnoverWatch {
                 default -> {}
             }
             owner.trade(state).forEach(each -> requestedNs.put(each, evidence.nowNs()));
+            final HedgedPosition hedge = owner.hedge(state);
+            if (intent.hedges()
+                    && hedge != null
+                    && Math.abs(evidence.imbalanceLots(hedge)) > evidence.toleratedLots(hedge)) {
+                disturbances.note(owner, state); // it adopts legs that do not match
+            }
         }
     }
 
@@ -100,10 +107,14 @@ final class TurnoverWatch {
             }
         });
         step.onInput(
+                new AmendOrderDecoder(),
+                amend -> Optional.ofNullable(state.orders().find(amend.orderId()))
+                        .ifPresent(order ->
+                                askedLots.merge(Owner.of(order), Math.max(0, amend.quantityLots()), Long::sum)));
+        step.onInput(
                 new StrategyCommandDecoder(),
                 command -> failedHedges.keySet().removeIf(each -> each.strategyId() == command.strategyId()));
-        final Optional<SyntheticOrder> filled =
-                step.output(new FillAppliedDecoder(), _ -> true).flatMap(each -> Evidence.order(each, state));
+        final Optional<SyntheticOrder> filled = Evidence.filledOrder(step);
         for (Owner owner : evidence.pnl().owners()) {
             if (evidence.pnl().change(owner) != 0 && owner.strategyId() >= Programs.FIRST && !owner.isOperator()) {
                 idleOrders.remove(owner);
@@ -166,7 +177,7 @@ final class TurnoverWatch {
         final long beforeLots = afterLots
                 - evidence.pnl().change(owner) / evidence.market(owner).unitsPerLot();
         final long toleratedLots = evidence.toleratedLots(position);
-        if (isAskedOrDisturbed(owner)) {
+        if (disturbances.existsSince(owner, evidence.nowNs() - CAUSE_NS)) {
             return;
         } else if (order.shard() == position.second().shard()) {
             if (beforeLots * afterLots < 0
@@ -186,11 +197,6 @@ final class TurnoverWatch {
                 && failedHedges.merge(owner, 1, Integer::sum) > MAX_FAILED_HEDGES + 1) {
             evidence.fail(Checker.BOUNDED, owner + " keeps trading slices back without a pause");
         }
-    }
-
-    private boolean isAskedOrDisturbed(Owner owner) {
-        final long sinceNs = evidence.nowNs() - CAUSE_NS;
-        return disturbances.existsSince(owner, sinceNs) || requestedNs.getOrDefault(owner, 0L) >= sinceNs;
     }
 
     private void checkOrder(@Nullable SyntheticOrder order, Step step) {

@@ -38,7 +38,9 @@ public final class NextExits {
         }
         final long[] next = position.nextExits(leg.shard());
         if (position.awaitsNextTrade()) {
-            holdBack(position, next);
+            holdBack(position.side(leg.shard()), next);
+        } else if (position.hasPhase() && leg.side() != 0 && leg.side() != PortfolioHedges.targetSide(leg)) {
+            holdBack(leg.side(), next); // the leg holds something that the trade does not want, and closes that first
         } else if (next[AWAITED_SIDE] != 0) {
             // A reversal that is called off loses its exits.
             if (position.side(leg.shard()) != next[AWAITED_SIDE] || position.hedgesFills()) {
@@ -50,9 +52,8 @@ public final class NextExits {
         }
     }
 
-    private void holdBack(HedgedPosition position, long[] next) {
+    private void holdBack(int side, long[] next) {
         final Exits exits = leg.exits();
-        final int side = position.side(leg.shard());
         // A recovered fill or an assignment can put a trade before an entry whose exits are set already.
         final boolean areAllNext = exits.side() == -side && !leg.target().isPending();
         for (ExitKind kind : KINDS) {

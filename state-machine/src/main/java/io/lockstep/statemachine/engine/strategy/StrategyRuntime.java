@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.strategy;
 
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Limits;
 import io.lockstep.statemachine.engine.Outputs;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class StrategyRuntime implements OrderListener {
 
     private final EngineClock clock;
+    private final Levels levels;
     private final Outputs out;
     private final StrategyTraces traces = new StrategyTraces();
     private final PortfolioAgenda agenda = new PortfolioAgenda();
@@ -44,6 +46,7 @@ public final class StrategyRuntime implements OrderListener {
             Outputs out,
             StrategyFactory factory) {
         this.clock = clock;
+        this.levels = levels;
         this.out = out;
         hedges = new Hedges(clock, timers, levels);
         registry = new StrategyRegistry(
@@ -361,6 +364,9 @@ public final class StrategyRuntime implements OrderListener {
     private void exit(StrategySlot slot, boolean force) {
         if (slot.state() != StrategyState.EXITING) {
             enter(slot, StrategyState.EXITING);
+            if (levels.has(Behaviour.EXIT_AFTER_PAUSE)) {
+                agenda.expect(0); // the schedules and bars of a paused strategy were not on the agenda
+            }
         }
         call(slot, slot, 0, 0, (to, _, _, _) -> {
             if (!to.onExit(force)) {
