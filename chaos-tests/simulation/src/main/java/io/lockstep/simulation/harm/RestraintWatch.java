@@ -3,7 +3,6 @@ package io.lockstep.simulation.harm;
 import io.lockstep.codecs.log.LeaseRenewDecoder;
 import io.lockstep.codecs.log.LeaseRequestDecoder;
 import io.lockstep.codecs.log.StrategyCommandDecoder;
-import io.lockstep.codecs.outbox.FillAppliedDecoder;
 import io.lockstep.codecs.outbox.PlaceOrderDecoder;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.VirtualTime;
@@ -90,8 +89,7 @@ final class RestraintWatch {
 
     /** The change of a position in this step, unless an order of its owner has filled. */
     private long outsideLots(Owner owner, Step step) {
-        return step.output(new FillAppliedDecoder(), _ -> true)
-                        .flatMap(each -> Evidence.order(each, step.state()))
+        return Evidence.filledOrder(step)
                         .filter(each -> Owner.of(each).equals(owner))
                         .isPresent()
                 ? 0
