@@ -2,6 +2,10 @@ package io.lockstep.gatewayegress.venue.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.typesafe.config.Config;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.MarketOrigin;
@@ -31,6 +35,7 @@ import io.lockstep.gatewayegress.venue.protocol.WireJournal;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FrameKind;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
+import io.lockstep.gatewayingress.feed.live.LiveStream;
 import io.lockstep.gatewayingress.feed.protocol.DropReason;
 import io.lockstep.gatewayingress.feed.protocol.FeedProtocol;
 import io.lockstep.gatewayingress.feed.protocol.FeedSettings;
@@ -45,6 +50,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -55,6 +61,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /**
  * The behaviour that feed and gateway rely on in every {@link VenueAdapter}. Subclass it once for each market. The tests of a
@@ -167,6 +174,27 @@ public abstract class VenueContract {
         final List<String> since = feed.events.subList(feed.events.indexOf("STALE"), feed.events.size());
         assertThat(since).containsSubsequence("STALE", "snapshot", "SYNCED");
         assertThat(since.subList(0, since.indexOf("snapshot"))).doesNotContain("update", "SYNCED");
+    }
+
+    @Test
+    final void shouldLogTheFeedsRecovery() {
+        final Logger logger = (Logger) LoggerFactory.getLogger(LiveStream.class);
+        final ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.list = new CopyOnWriteArrayList<>();
+        log.start();
+        logger.setLevel(Level.INFO);
+        logger.addAppender(log);
+        try {
+            final String address = feedRelay.url().toString().replace("http", "ws");
+            feedRelay.cut();
+            loop.await(
+                    "the recovery's log line",
+                    () -> log.list.stream()
+                            .map(ILoggingEvent::getFormattedMessage)
+                            .anyMatch(line -> line.startsWith(address) && line.contains("reconnected after")));
+        } finally {
+            logger.detachAppender(log);
+        }
     }
 
     @Test

@@ -18,7 +18,7 @@ final class AcmeFeed extends LiveStream implements Feed {
     private final FeedProtocol<?> protocol;
 
     AcmeFeed(Place place, URI streams, Venue venue, FeedProtocol<?> protocol) {
-        super(place, new ConnectPace(10, TimeUnit.SECONDS.toNanos(1)), streams.resolve("/ws"));
+        super(place, new ConnectPace(10, TimeUnit.SECONDS.toNanos(1)), 1, streams.resolve("/ws"));
         mailbox = place.mailbox();
         this.venue = venue;
         this.protocol = protocol;

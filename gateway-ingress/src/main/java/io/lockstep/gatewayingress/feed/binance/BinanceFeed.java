@@ -30,7 +30,7 @@ public final class BinanceFeed implements Feed {
     /** Marks come every second. */
     private static final long MARK_SILENCE_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /** A third of what Binance allows an address: order gateways connect too. */
+    /** A third of what Binance allows an address at the host of one market: order gateways connect too. */
     private static final int CONNECTS = 100;
 
     private static final long CONNECTS_NS = TimeUnit.MINUTES.toNanos(5);
@@ -46,11 +46,12 @@ public final class BinanceFeed implements Feed {
         Stream(
                 Place place,
                 ConnectPace pace,
+                int connections,
                 Venue venue,
                 int line,
                 StreamGroup group,
                 List<FeedInstrument> instruments) {
-            super(place, pace, settings.hosts(venue).streams().resolve(group.path()));
+            super(place, pace, connections, settings.hosts(venue).streams().resolve(group.path()));
             this.venue = venue;
             this.line = line;
             this.group = group;
@@ -139,12 +140,13 @@ public final class BinanceFeed implements Feed {
                 settings.rulesRefreshNs(),
                 mailbox,
                 listener::onRules);
-        final ConnectPace pace = new ConnectPace(CONNECTS, CONNECTS_NS);
         for (final Venue venue : protocol.venues()) {
+            final ConnectPace pace = new ConnectPace(CONNECTS, CONNECTS_NS);
             final List<List<FeedInstrument>> lines = protocol.instrumentsByLine(venue);
+            final int connections = lines.size() * StreamGroup.of(venue).size();
             for (int line = 0; line < lines.size(); line++) {
                 for (final StreamGroup each : StreamGroup.of(venue)) {
-                    streams.add(new Stream(place, pace, venue, line, each, lines.get(line)));
+                    streams.add(new Stream(place, pace, connections, venue, line, each, lines.get(line)));
                 }
             }
             snapshots.put(

@@ -41,12 +41,15 @@ public abstract class LiveStream {
     /** Binance cuts whoever says more than five things in a second, pongs included. */
     private static final long BETWEEN_TEXTS_NS = TimeUnit.MILLISECONDS.toNanos(350);
 
+    private static final long REMINDER_NS = TimeUnit.SECONDS.toNanos(30);
+
     /** Where it listens, and by what. */
     public record Place(EventLoopGroup group, VenueBodies venues, Mailbox mailbox) {}
 
     private final class Socket implements WebSocketLink.Listener {
         private final WebSocketLink link;
         private final Deque<String> toSay = new ArrayDeque<>();
+        private @Nullable Failure failure;
         private boolean isOpen;
         private long openedNs;
         private long heardNs;
@@ -72,7 +75,10 @@ public abstract class LiveStream {
         @Override
         public void onText(byte[] text) {
             heardNs = ProcessClock.epochNs();
-            firstWordNs = firstWordNs == 0 ? heardNs : firstWordNs;
+            if (firstWordNs == 0) {
+                firstWordNs = heardNs;
+                logRecovery(heardNs);
+            }
             LiveStream.this.onText(text, heardNs);
         }
 
@@ -88,6 +94,7 @@ public abstract class LiveStream {
 
         @Override
         public void onFailed(Failure failure) {
+            this.failure = failure;
             place.venues.noteBan(uri, failure);
             tellOnce(VenueBodies.explain(uri, failure));
         }
@@ -124,22 +131,30 @@ public abstract class LiveStream {
     private final ConnectPace pace;
     private final URI uri;
     private final long lifeNs;
-    private final Pauses pauses = new Pauses(ThreadLocalRandom.current());
+    private final Pauses pauses;
     private @Nullable Socket current;
     private @Nullable Socket next;
     private boolean mustMove;
     private long nextTryNs;
     private String told = "";
 
+    /** When the current outage began; 0 if there is none. */
+    private long downNs;
+
+    private long remindedNs;
+    private int attempts;
+
     /**
      * Opens with the first poll.
      *
-     * @param pace shared by all streams of an exchange
+     * @param pace shared by all streams that count against one limit of the exchange
+     * @param connections how many streams its market has
      */
-    protected LiveStream(Place place, ConnectPace pace, URI uri) {
+    protected LiveStream(Place place, ConnectPace pace, int connections, URI uri) {
         this.place = place;
         this.pace = pace;
         this.uri = uri;
+        pauses = new Pauses(ThreadLocalRandom.current(), connections);
         lifeNs = LIFE_NS + ThreadLocalRandom.current().nextLong(LIFE_JITTER_NS);
     }
 
@@ -184,6 +199,7 @@ public abstract class LiveStream {
             if (!mayOpen(nowNs)) {
                 return 0;
             }
+            attempts++;
             current = new Socket();
             return 1;
         }
@@ -225,7 +241,7 @@ public abstract class LiveStream {
             pauses.reset();
             told = "";
         }
-        final long pauseNs = pauses.next();
+        final long pauseNs = pauses.next(socket.failure);
         nextTryNs = nowNs + pauseNs;
         if (socket == next) {
             next = null;
@@ -243,6 +259,35 @@ public abstract class LiveStream {
                     .log("{}: connection lost; reconnecting in {} ms", uri, TimeUnit.NANOSECONDS.toMillis(pauseNs));
             onDown(nowNs);
         }
+        if (!isHeard) {
+            logOutage(nowNs);
+        }
+    }
+
+    private void logOutage(long nowNs) {
+        if (downNs == 0) {
+            downNs = nowNs;
+            remindedNs = nowNs;
+            attempts = 0;
+        } else if (nowNs - remindedNs >= REMINDER_NS) {
+            remindedNs = nowNs;
+            LOG.warn(
+                    "{}: still disconnected after {} s; reconnect attempt {} failed",
+                    uri,
+                    downSeconds(nowNs),
+                    attempts);
+        }
+    }
+
+    private void logRecovery(long nowNs) {
+        if (downNs != 0) {
+            LOG.info("{}: reconnected after {} s, at attempt {}", uri, downSeconds(nowNs), attempts);
+            downNs = 0;
+        }
+    }
+
+    private long downSeconds(long nowNs) {
+        return TimeUnit.NANOSECONDS.toSeconds(nowNs - downNs);
     }
 
     /** What goes on going wrong is told once. */

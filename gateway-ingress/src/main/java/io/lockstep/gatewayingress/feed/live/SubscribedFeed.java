@@ -83,8 +83,15 @@ public final class SubscribedFeed implements Feed {
         private final int line;
         private final List<FeedInstrument> instruments;
 
-        Stream(Place place, ConnectPace pace, URI streams, Venue venue, int line, List<FeedInstrument> instruments) {
-            super(place, pace, streams.resolve(api.path(venue)));
+        Stream(
+                Place place,
+                ConnectPace pace,
+                int connections,
+                URI streams,
+                Venue venue,
+                int line,
+                List<FeedInstrument> instruments) {
+            super(place, pace, connections, streams.resolve(api.path(venue)));
             this.venue = venue;
             this.line = line;
             this.instruments = instruments;
@@ -181,7 +188,8 @@ public final class SubscribedFeed implements Feed {
         for (final Venue venue : protocol.venues()) {
             final List<List<FeedInstrument>> lines = protocol.instrumentsByLine(venue);
             for (int line = 0; line < lines.size(); line++) {
-                streams.add(new Stream(place, pace, settings.hosts(venue).streams(), venue, line, lines.get(line)));
+                streams.add(new Stream(
+                        place, pace, lines.size(), settings.hosts(venue).streams(), venue, line, lines.get(line)));
             }
         }
     }
