@@ -24,6 +24,7 @@ import io.lockstep.statemachine.engine.risk.StateCause;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
+import io.lockstep.statemachine.headline.HedgeProblem;
 import io.lockstep.statemachine.wire.Names;
 import io.lockstep.statemachine.wire.OutputSink;
 import io.lockstep.statemachine.wire.OutputText;
@@ -37,8 +38,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Writes a WARN line for each halt, strategy fault, ledger difference, anomaly, order in doubt and unprotected position. Runs on the
- * engine's thread, and allocates only when it logs or reviews the stops.
+ * Writes a WARN line for each halt, strategy fault, ledger difference, anomaly, order in doubt, unprotected position and alert of a hedged
+ * position. Runs on the engine's thread, and allocates only when it logs or reviews the stops.
  *
  * <p>It is silent while the member replays old log entries. When the replay ends, it reports what is still in force.
  */
@@ -52,6 +53,7 @@ public final class AlertLog implements OutputSink {
 
     private final OutputSink next;
     private final Logger log;
+    private final HedgeLog hedges;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final TradingStateChangedDecoder tradingState = new TradingStateChangedDecoder();
     private final AttemptChangedDecoder attempt = new AttemptChangedDecoder();
@@ -71,15 +73,17 @@ public final class AlertLog implements OutputSink {
     public AlertLog(OutputSink next, Logger log) {
         this.next = next;
         this.log = log;
+        hedges = new HedgeLog(log);
     }
 
-    /** Checks the positions' stops once a second. Call it between two inputs. */
+    /** Checks the positions' stops and the hedged positions twice a second. Call it between two inputs. */
     public void reviewStops() {
         final EngineState current = state;
         if (current == null || current.clock().nowNs() < nextReviewNs) {
             return;
         }
         nextReviewNs = current.clock().nowNs() + REVIEW_NS;
+        hedges.review(HedgeProblem.of(current), current.clock().nowNs());
         final Map<List<Integer>, Outage> before = unprotected;
         unprotected = new HashMap<>();
         for (OwnedPosition position : new Protection(current).monitored()) {

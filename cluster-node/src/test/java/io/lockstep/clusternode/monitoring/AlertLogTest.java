@@ -156,6 +156,19 @@ final class AlertLogTest {
     }
 
     @Test
+    void shouldLogTheAlertOfAHedgedPosition() {
+        alerts.endReplay(engine.state());
+        engine.startPair(1, "carry");
+        engine.fillFor(1);
+        for (int i = 0; i < 30; i++) {
+            engine.advance(TestEngine.SECOND_NS);
+            alerts.reviewStops();
+        }
+
+        assertThat(lines()).anyMatch(line -> line.startsWith("WARN The BTC position of carry is unhedged"));
+    }
+
+    @Test
     void shouldLogAndExportAnUnprotectedPosition() {
         alerts.endReplay(engine.state());
         engine.buy();

@@ -40,6 +40,7 @@ import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.statemachine.wire.HashGuard;
@@ -71,7 +72,11 @@ public final class TestEngine {
 
     TestEngine(OutputSink sink, InstrumentKind instrumentKind) {
         this.instrumentKind = instrumentKind;
-        host = new EngineHost((_, _) -> new Faulty(), sink, new HashGuard(-1), (_, _, _) -> {});
+        host = new EngineHost(
+                (kind, context) -> kind.equals("manual") ? Strategies.create(kind, context) : new Faulty(),
+                sink,
+                new HashGuard(-1),
+                (_, _, _) -> {});
         host.onNewTerm(0, Levels.NEWEST);
         open(FEED, "FEED:feed");
         open(GATEWAY, "GATEWAY:gateway");
@@ -107,11 +112,16 @@ public final class TestEngine {
     }
 
     void define(InstrumentStatus status) {
+        define(0, instrumentKind, status);
+    }
+
+    private void define(int instrumentId, InstrumentKind kind, InstrumentStatus status) {
         send(
                 FEED,
                 begin(new InstrumentDefinedEncoder())
-                        .venue(instrumentKind == InstrumentKind.SPOT ? Venue.BINANCE_SPOT : Venue.BINANCE_USDM)
-                        .kind(instrumentKind)
+                        .instrumentId(instrumentId)
+                        .venue(kind == InstrumentKind.SPOT ? Venue.BINANCE_SPOT : Venue.BINANCE_USDM)
+                        .kind(kind)
                         .status(status)
                         .symbol("BTCUSDT")
                         .baseAsset("BTC")
@@ -184,6 +194,37 @@ public final class TestEngine {
                         .name(name)
                         .otherShardId(Shard.NONE));
         send(OPERATOR, begin(new StrategyCommandEncoder()).strategyId(id).action(StrategyAction.START));
+    }
+
+    /** A running pair of shard 0 and a perpetual on shard 1, which has no gateway. */
+    void startPair(int id, String name) {
+        define(1, InstrumentKind.LINEAR_PERPETUAL, InstrumentStatus.TRADING);
+        send(
+                OPERATOR,
+                begin(new ShardDefinedEncoder())
+                        .shardId(1)
+                        .instrumentId(1)
+                        .accountId(1)
+                        .positionSide(PositionSide.NET));
+        send(
+                OPERATOR,
+                begin(new StrategyDefinedEncoder())
+                        .strategyId(id)
+                        .otherShardId(1)
+                        .kind("manual")
+                        .name(name));
+        send(OPERATOR, begin(new StrategyCommandEncoder()).strategyId(id).action(StrategyAction.START));
+    }
+
+    /** A fill of 10 that the venue reports for a strategy's order that the engine has no record of. */
+    void fillFor(int strategyId) {
+        send(
+                GATEWAY,
+                execution(99, ExecutionKind.FILL)
+                        .tradeId(99)
+                        .priceTicks(100)
+                        .quantityLots(10)
+                        .ownerTag(strategyId + 1));
     }
 
     /** Buys 10 at 100. */

@@ -80,6 +80,20 @@ final class HedgeApiTest {
         }
     }
 
+    @Test
+    void shouldReportTheCooldownAfterAReduction() throws IOException, InterruptedException {
+        command("set carry targetLots 0");
+        pass(4);
+        command("set carry targetLots 0.01BTC");
+        pass(2);
+        try (Edge edge = PlayMain.edge(cell, 0);
+                Browser browser = new Browser(edge.linkFor("guest"))) {
+            assertThat(browser.get("/v1/hedges").body())
+                    .containsPattern("\"cooldownSeconds\":\"5\\d\"")
+                    .doesNotContain("problem");
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({
         "spot-perp, 0, 3, trades BTC and ETHUSDT.usdm#1 trades ETH",

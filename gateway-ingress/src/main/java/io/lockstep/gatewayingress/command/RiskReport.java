@@ -155,7 +155,9 @@ final class RiskReport {
                 && directory.level() >= Behaviour.VENUE_EVENTS.level()) {
             return COMMAND + "unkill --account " + shard.accountId();
         }
-        final String command = scope.state() == TradingState.REDUCING ? "lockstep resume" : COMMAND + "unkill";
+        final boolean isLoss = scope.cause() == StateCause.DAILY_LOSS || scope.cause() == StateCause.DRAWDOWN;
+        final String command =
+                isLoss || scope.state() == TradingState.REDUCING ? "lockstep resume" : COMMAND + "unkill";
         return switch (scope.kind()) {
             case ACCOUNT -> command + " --account " + scope.id();
             case SHARD -> command + " --shard " + scope.id();

@@ -68,7 +68,7 @@ final class RiskReportTest {
                         "  account 0: HALTED, cause COMMAND",
                         "    to resume: lockstep command --set principal=THEIR-NAME approve 7",
                         "  strategy maker: HALTED, cause DRAWDOWN",
-                        "    to resume: raise DRAWDOWN_UNITS, then lockstep command unkill --strategy 2",
+                        "    to resume: raise DRAWDOWN_UNITS, then lockstep resume --strategy 2",
                         "  BTCUSDT.spot#0: HALTED, cause COMMAND",
                         "    to resume: lockstep command unkill --shard 3");
     }

@@ -8,6 +8,8 @@ import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.hedge.Hedges;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.protection.OwnedPosition;
+import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.risk.Margins;
 import io.lockstep.statemachine.wire.Names;
 import java.math.BigDecimal;
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param target of the first leg; null if the owner has its own fills hedged
  * @param basis the second leg's mid price over the first's, less 1; null without both prices
  * @param slippage like {@code hedgedValue}, in the second leg's settlement asset
+ * @param cooldownSeconds how much longer it waits for its cooldown, rounded up; null if it does not
  */
 public record HedgeFigures(
         String owner,
@@ -36,6 +39,7 @@ public record HedgeFigures(
         BigDecimal longestUnhedgedSeconds,
         BigDecimal slippage,
         BigDecimal hedgedValue,
+        @Nullable BigDecimal cooldownSeconds,
         @Nullable HedgeProblem problem) {
     private static final int PPM_SCALE = 6;
     private static final int NANO_SCALE = 9;
@@ -45,6 +49,7 @@ public record HedgeFigures(
      * @param funding what the owner has received on this shard
      * @param fundingRate for one interval; null without funding
      * @param estimatedPrice the price at which it is valued while it has no quotes; otherwise null
+     * @param passedBackstopPrice the trigger price of its backstop, if {@code estimatedPrice} has reached it; otherwise null
      */
     public record Leg(
             String shard,
@@ -54,7 +59,8 @@ public record HedgeFigures(
             @Nullable BigDecimal fundingRate,
             @Nullable BigDecimal fundingIntervalSeconds,
             @Nullable BigDecimal liquidationDistance,
-            @Nullable BigDecimal estimatedPrice) {}
+            @Nullable BigDecimal estimatedPrice,
+            @Nullable BigDecimal passedBackstopPrice) {}
 
     public static List<HedgedPosition> positions(EngineState state) {
         final Slots<HedgedPosition> all = Hedges.list(state.shards());
@@ -69,6 +75,7 @@ public record HedgeFigures(
         final Shard first = position.first().shard();
         final BigDecimal coinsPerLot =
                 NetPosition.coins(first, first.instrument().unitsPerLot());
+        final long cooldownNs = position.cooldownLeftNs();
         return new HedgeFigures(
                 new Names(state).strategy(position.ownerId()),
                 NetPosition.coin(first),
@@ -85,6 +92,7 @@ public record HedgeFigures(
                 decimal(position.longestUnhedgedNs(), NANO_SCALE),
                 decimal(position.slippageUnits(), -Instrument.UNIT_EXPONENT),
                 decimal(position.hedgedValueUnits(), -Instrument.UNIT_EXPONENT),
+                cooldownNs == 0 ? null : decimal(cooldownNs, NANO_SCALE).setScale(0, RoundingMode.UP),
                 HedgeProblem.of(state, position).orElse(null));
     }
 
@@ -100,11 +108,23 @@ public record HedgeFigures(
                 hasRate ? decimal(shard.book().fundingRatePpb(), NANO_SCALE) : null,
                 hasRate ? decimal(intervalNs, NANO_SCALE) : null,
                 distancePpm == Long.MAX_VALUE ? null : decimal(distancePpm, PPM_SCALE),
-                shard.book().isEstimated()
-                        ? decimal(
-                                shard.book().reportedTicks(),
-                                -shard.instrument().priceExponent())
-                        : null);
+                shard.book().isEstimated() ? price(shard, shard.book().reportedTicks()) : null,
+                shard.book().isEstimated() ? passedBackstopPrice(state, position, shard) : null);
+    }
+
+    private static @Nullable BigDecimal passedBackstopPrice(EngineState state, HedgedPosition position, Shard shard) {
+        for (final OwnedPosition owned : new Protection(state).positions(shard)) {
+            final long ticks = owned.backstop().ticks();
+            final boolean isPassed = Long.signum(owned.lots()) * (shard.book().reportedTicks() - ticks) <= 0;
+            if (owned.strategyId() == position.ownerId() && ticks > 0 && isPassed) {
+                return price(shard, ticks);
+            }
+        }
+        return null;
+    }
+
+    private static BigDecimal price(Shard shard, long ticks) {
+        return decimal(ticks, -shard.instrument().priceExponent());
     }
 
     static BigDecimal imbalance(HedgedPosition position) {

@@ -31,6 +31,9 @@ public final class HedgeLines {
                 + (hedge.target() == null
                         ? ", hedges its fills"
                         : ", target " + NetPosition.text(hedge.target(), hedge.coin()))
+                + (hedge.cooldownSeconds() == null
+                        ? ""
+                        : ", waits " + rounded(hedge.cooldownSeconds(), 0) + " s for its cooldown")
                 + ", imbalance " + NetPosition.text(hedge.imbalance(), hedge.coin())
                 + (hedge.basis() == null ? "" : ", basis " + percent(hedge.basis(), 4))
                 + ", unhedged for " + rounded(hedge.unhedgedSeconds(), 3) + " s in total (longest "
@@ -56,7 +59,11 @@ public final class HedgeLines {
                 + (leg.estimatedPrice() == null
                         ? ""
                         : ", no quotes: valued at an estimated "
-                                + leg.estimatedPrice().toPlainString());
+                                + leg.estimatedPrice().toPlainString())
+                + (leg.passedBackstopPrice() == null
+                        ? ""
+                        : ". Its backstop at " + leg.passedBackstopPrice().toPlainString()
+                                + " has probably filled, which leaves the other leg UNHEDGED. Check the position at the exchange");
     }
 
     private static String percent(BigDecimal ratio, int decimals) {

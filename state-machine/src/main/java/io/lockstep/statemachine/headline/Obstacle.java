@@ -30,11 +30,9 @@ public enum Obstacle {
     REDUCE_ONLY("an operator has made %s reduce-only", "To resume: lockstep resume%s"),
     DAILY_LOSS_UNTIL_MIDNIGHT(
             "the daily loss limit has halted %s",
-            "Trading resumes at midnight UTC, or after you raise the limit and run lockstep command unkill%s"),
-    DAILY_LOSS(
-            "the daily loss limit has halted %s",
-            "Raise it or wait until midnight UTC, then run lockstep command unkill%s"),
-    DRAWDOWN("the drawdown limit has halted %s", "Raise it, then run lockstep command unkill%s"),
+            "Trading resumes at midnight UTC, or after you raise the limit and run lockstep resume%s"),
+    DAILY_LOSS("the daily loss limit has halted %s", "Raise it or wait until midnight UTC, then run lockstep resume%s"),
+    DRAWDOWN("the drawdown limit has halted %s", "Raise it, then run lockstep resume%s"),
     DIFFERENCE(
             "a ledger difference has halted %s",
             "Review it with lockstep command ledger; if you can explain it, command accept-balances resumes"),

@@ -25,6 +25,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class HedgeHeadlineTest {
     private static final String FIRST_FILL = "start 1; fill 1/EA-1 10@101 trade=1 TAKER; ";
     private static final String OPEN = FIRST_FILL + "fill 2/EA-1 10@99 trade=1 TAKER SELL shard=1; ";
+    private static final String CLOSE =
+            "fill 3/EA-1 10@99 trade=2 TAKER SELL; fill 4/EA-1 10@101 trade=2 TAKER shard=1; ";
 
     private final StoryWorld world = new StoryWorld();
 
@@ -171,6 +173,83 @@ final class HedgeHeadlineTest {
         run("quote 1 50@90 50@92");
         assertThat(HedgeFigures.of(state()).getFirst().second().estimatedPrice())
                 .isNull();
+    }
+
+    @Test
+    void shouldShowTheCooldownAfterAReversal() {
+        run("set 1 cooldownNs 3000000000; " + OPEN + "set 1 targetLots -10");
+        pass(1);
+        assertThat(hedgeLines().getFirst()).contains("target -10").doesNotContain("cooldown");
+        run(CLOSE);
+        assertCooldownOfThreeSeconds();
+    }
+
+    @Test
+    void shouldShowTheCooldownAfterALossLimit() {
+        run("set 1 cooldownNs 3000000000; limit CLOSE_ON_LOSS 1; limit DRAWDOWN_UNITS 5");
+        pass(1);
+        run(OPEN);
+        pass(1);
+        assertThat(hedgeLines().getFirst()).contains("target 0").doesNotContain("cooldown");
+        run(CLOSE + "agreed limit DRAWDOWN_UNITS 5000; agreed trading ACTIVE; quote 0 50@99 50@101");
+        assertCooldownOfThreeSeconds();
+    }
+
+    @Test
+    void shouldShowTheCooldownAfterAFailedHedge() {
+        run("set 1 cooldownNs 3000000000; " + FIRST_FILL
+                + "report 2/EA-1 REJECTED shard=1; report 3/EA-1 REJECTED shard=1");
+        run("time +200ms; report 4/EA-1 REJECTED shard=1; time +100ms; fill 5/EA-1 10@99 trade=5 TAKER SELL");
+        assertCooldownOfThreeSeconds();
+    }
+
+    private void assertCooldownOfThreeSeconds() {
+        for (int left = 3; left > 0; left--) {
+            assertThat(hedgeLines().getFirst()).contains("waits " + left + " s for its cooldown");
+            assertThat(headline().alerts()).isEmpty();
+            assertThat(headline().canTrade()).isEqualTo(Headline.Verdict.YES);
+            assertThat(state().orders().firstOpen()).isNull();
+            pass(1);
+        }
+        assertThat(hedgeLines().getFirst()).doesNotContain("cooldown");
+        assertThat(state().orders().firstOpen()).isNotNull();
+    }
+
+    @Test
+    void shouldShowNoCooldownThatDelaysNothing() {
+        run(OPEN + "set 1 targetLots 0");
+        pass(1);
+        run(CLOSE);
+        assertThat(hedgeLines().getFirst())
+                .contains("target 0 BTC, imbalance 0")
+                .doesNotContain("cooldown");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 90, 1, 90, 89", "1, 110, 0, 111, 112"})
+    void shouldWarnOfABackstopThatTheEstimateHasPassed(int silent, int stop, int live, int before, int backstop) {
+        run("limit BACKSTOP_PPM 20000; limit BACKSTOP_OWNERS 1; " + OPEN + "set-stop " + silent + " 1 " + stop);
+        run("report 4/backstop ACCEPTED shard=" + silent + "; release " + silent + " 1; time +6s");
+        run("quote %d 50@%d 50@%d".formatted(live, before - 1, before + 1));
+        assertThat(hedgeLines().get(1 + silent)).endsWith("estimated " + before);
+
+        run("quote %d 50@%d 50@%d".formatted(live, 2 * backstop - before - 1, 2 * backstop - before + 1));
+        assertThat(hedgeLines().get(1 + silent)).contains("Its backstop at " + backstop + " has probably filled");
+        assertThat(hedgeLines().get(1 + live)).doesNotContain("backstop");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DAILY_LOSS_UNITS 5, lockstep resume", "DRAWDOWN_UNITS 5 account 0, lockstep resume --account 0"})
+    void shouldAdviseResumeAfterALossLimit(String limit, String advice) {
+        run("limit " + limit);
+        pass(1);
+        run(OPEN);
+        pass(2);
+        assertThat(headline().lines().get(1)).endsWith(advice);
+    }
+
+    private List<String> hedgeLines() {
+        return HedgeLines.of(List.of(), HedgeFigures.of(state()));
     }
 
     private void pass(int seconds) {

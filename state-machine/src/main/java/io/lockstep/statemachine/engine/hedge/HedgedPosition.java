@@ -347,6 +347,20 @@ public final class HedgedPosition {
         return failures >= MAX_FAILURES;
     }
 
+    /** How much longer a cooldown delays its next slice, or its owner's orders; 0 if nothing waits for one. Only reports use it. */
+    public long cooldownLeftNs() {
+        final long heldUnits = first.isFlat() ? 0 : first.units();
+        final boolean isAway = Math.abs(targetUnits - heldUnits) >= minUnits();
+        final boolean addsToHeld = Long.signum(heldUnits) != -Long.signum(targetUnits - heldUnits);
+        final boolean grows = !isLeaving() && (hedgesFills || (isAway && addsToHeld));
+        final boolean moves = grows || (heldUnits != 0 && (isAway || targetUnits == 0 || isLeaving()));
+        if (!moves || (isUrgent() ? isNearLiquidation : isPaused())) {
+            return 0;
+        }
+        final long afterFailureNs = failedNs == 0 ? 0 : failedNs + get(HedgeSetting.COOLDOWN_NS);
+        return Math.max(0, Math.max(afterFailureNs, grows ? growAtNs : 0) - all.nowNs());
+    }
+
     /** Whether it sends no order until its strategy is started or exits. */
     public boolean isSuspended() {
         return isSuspended;

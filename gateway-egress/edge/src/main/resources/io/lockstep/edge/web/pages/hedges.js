@@ -27,7 +27,9 @@ function Row({ hedge }) {
   /** @param {(leg: Api<'HedgeFiguresLeg'>) => unknown} show */
   const legs = (show) => [hedge.first, hedge.second].map((leg) => html`<div>${show(leg)}</div>`);
   return html`<tr>
-    <td>${hedge.owner}${problem && html`<div><${State} state=${problem.kind === 'UNHEDGED' ? 'HALTED' : 'REDUCING'} text=${PROBLEMS[problem.kind]} /></div>`}</td>
+    <td>${hedge.owner}${problem && html`<div><${State} state=${problem.kind === 'UNHEDGED' ? 'HALTED' : 'REDUCING'} text=${PROBLEMS[problem.kind]} /></div>`}
+      ${hedge.cooldownSeconds !== undefined && html`<div class="dim">waits ${exact(hedge.cooldownSeconds)} s for its cooldown</div>`}
+      ${[hedge.first, hedge.second].map((leg) => leg.passedBackstopPrice !== undefined && html`<div>Probably unhedged: the estimated price of ${scopeName(leg.shard)} has passed its backstop at ${exact(leg.passedBackstopPrice)}</div>`)}</td>
     <td class="wide">${legs((leg) => scopeName(leg.shard))}</td>
     <td class="num">${legs((leg) => html`${coins(leg.coins, coin)} <${Estimate} price=${leg.estimatedPrice} />`)}</td>
     <td class="num">${coins(hedge.imbalance, coin)}<div class="dim">${hedge.target === undefined ? 'hedges fills' : `target ${exact(hedge.target)}`}</div></td>
