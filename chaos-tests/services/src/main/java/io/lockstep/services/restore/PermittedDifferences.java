@@ -81,6 +81,9 @@ final class PermittedDifferences {
             ignore("engine.portfolio.Owner bookedFundingUnits"),
             ignore("engine.strategy.StrategySlot lastFault rejections"),
 
+            // The observer that a backtest attaches. Its methods return nothing, and a cell has none.
+            ignore("engine.strategy.StrategyTraces trace gate"),
+
             // Counters of which only a change matters.
             ignore("engine.hedge.Hedges revision"),
             ignore("engine.market.Books revision"),
@@ -150,6 +153,9 @@ final class PermittedDifferences {
             view(
                     "engine.order.Triggers lists",
                     triggers -> Contents.withoutEmpty(get(triggers, "lists"), list -> get(list, "size"))),
+            view(
+                    "engine.portfolio.PositionHistory timesNs units",
+                    history -> Contents.used(history, 1, "timesNs", "units")),
             ring("engine.risk.RateWindow", "timesNs"),
             ring("engine.risk.RecentOrders", "fingerprints", "timesNs"),
             ring("engine.session.Refusals", "sequences", "reasons", "changeIds"),
