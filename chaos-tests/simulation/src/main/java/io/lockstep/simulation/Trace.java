@@ -109,6 +109,9 @@ record Trace(long seed, Knobs knobs) {
             final Knobs drawn = hasInitDefaults ? varied.withDefaultsOf(seed) : varied;
             final WorldSettings first = hasFeeCoin ? drawn.world().withFeeCoin() : drawn.world();
             final WorldSettings world = programSeed == 0 ? first : first.withPrograms(programSeed);
+            if (actions != null) {
+                requireShards(actions, world.markets().size());
+            }
             return new Trace(
                     seed,
                     new Knobs(
@@ -122,6 +125,12 @@ record Trace(long seed, Knobs knobs) {
                             isLevelFixed));
         } catch (IllegalArgumentException e) {
             throw new IOException("invalid trace file: " + e.getMessage(), e);
+        }
+    }
+
+    private static void requireShards(List<Action> actions, int shards) throws IOException {
+        for (final Action action : actions) {
+            require(action.shardId() >= 0 && action.shardId() < shards, "unknown shard " + action.shardId());
         }
     }
 
@@ -174,7 +183,6 @@ record Trace(long seed, Knobs knobs) {
             final String[] words = text.split(" ", -1);
             require(words.length == 4, "an action has a time, kind, shard and seed, but is " + text);
             final int shardId = Integer.parseInt(words[2]);
-            require(shardId >= 0, "unknown shard " + shardId);
             actions.add(new Action(
                     Long.parseLong(words[0]), Action.Kind.valueOf(words[1]), shardId, Integer.parseInt(words[3])));
         }
