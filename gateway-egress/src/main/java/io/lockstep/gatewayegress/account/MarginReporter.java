@@ -72,13 +72,12 @@ final class MarginReporter {
 
     /** The other side of a hedged symbol shares the leverage, and at Bybit all symbols share the mode. */
     void onSet(VenueShard shard, VenueMargin margin) {
-        final Entry old = entries.put(shard.shardId(), new Entry(shard));
+        entries.put(shard.shardId(), new Entry(shard));
         refresh(shard.symbol());
-        if (session.sharesMarginMode()
-                && old != null
-                && old.margin != null
-                && old.margin.isIsolated() != margin.isIsolated()) {
-            entries.values().forEach(entry -> entry.queryAtNs = 0);
+        if (session.sharesMarginMode()) {
+            entries.replaceAll((_, entry) -> entry.margin != null && entry.margin.isIsolated() == margin.isIsolated()
+                    ? entry
+                    : new Entry(entry.shard));
         }
         reports.margin(shard.shardId(), margin);
     }

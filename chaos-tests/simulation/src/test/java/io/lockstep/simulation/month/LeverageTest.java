@@ -11,6 +11,7 @@ import io.lockstep.statemachine.engine.risk.Margins;
 import io.lockstep.statemachine.engine.venue.MarginStatus;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -49,6 +50,19 @@ class LeverageTest {
             cell.startGateway(true);
             cell.await(15, "the stop", () -> cell.isFlat(0));
             assertThat(cell.shard(0).scope().cause()).isNull();
+        }
+    }
+
+    @Test
+    void shouldReportBybitsNewModeForAllShardsIfANewShardRequestsIt(@TempDir Path directory) {
+        try (MonthCell cell = new MonthCell(Venue.BYBIT_LINEAR, 2, 0, directory, null)) {
+            cell.addShard(0);
+            cell.startGateway(false);
+            cell.awaitComparison();
+            cell.addShard(1);
+            cell.command(new SetLeverage("1", MarginMode.ISOLATED, "5", false));
+
+            cell.await(10, "the other shard's mode", () -> cell.shard(0).marginMode() == MarginMode.ISOLATED);
         }
     }
 
