@@ -100,7 +100,11 @@ public record HedgeProblem(
         }
         return legs.stream()
                 .filter(leg -> leg.failures() > 1)
-                .map(leg -> new Wait(leg, HedgeCauses.ORDERS_FAIL))
+                .map(leg -> new Wait(
+                        leg,
+                        leg.rejection() == RejectReason.NONE
+                                ? HedgeCauses.ORDERS_FAIL
+                                : leg.rejection().name()))
                 .findFirst()
                 .orElse(new Wait(legs.getFirst(), HedgeCauses.NO_FILL));
     }

@@ -66,6 +66,13 @@ final class HedgeHeadlineTest {
     }
 
     @Test
+    void shouldNameTheLimitThatRejectsEverySliceOfAnExit() {
+        run("limit WINDOW_NS 60000000000; limit ORDERS_PER_WINDOW 2; " + OPEN
+                + "exit 1; time +200ms; time +100ms; quote 0 50@99 50@101");
+        assertThat(HedgeProblem.of(state())).extracting(HedgeProblem::cause).containsExactly("ORDER_RATE");
+    }
+
+    @Test
     void shouldNotCallFillHedgingBlockedBeforeItsSpotLegHasCoins() {
         run("portfolio 2 bot: 1 0; claim 2; start 2; decide 2 seq=1 at=1000000 | HEDGE_FILLS 1 key=0");
         assertThat(HedgeFigures.positions(state())).hasSize(1);

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.hedge;
 
+import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.HedgeRole;
@@ -26,6 +27,9 @@ public final class HedgeLeg {
     long failures;
 
     long retryAtNs;
+
+    /** Why the engine itself rejected the last of those orders; NONE if it did not, and at behaviour level 10. */
+    RejectReason rejection = RejectReason.NONE;
 
     /** Whether a stop or a close ends the trade on this leg, without waiting for the other. */
     boolean closesAlone;
@@ -174,7 +178,12 @@ public final class HedgeLeg {
         return failures;
     }
 
+    public RejectReason rejection() {
+        return rejection;
+    }
+
     void clearFailures() {
+        rejection = RejectReason.NONE;
         failures = 0;
         retryAtNs = 0;
     }

@@ -214,9 +214,10 @@ final class HedgeOrders {
 
     private boolean send(HedgedPosition position, HedgeLeg leg, Proposal proposal) {
         proposal.terms().moveToSteps(leg.shard().instrument().priceStepTicks());
-        final boolean isAccepted = passes(position, leg, proposalDesk.openForPortfolio(proposal));
+        final RejectReason reason = proposalDesk.openForPortfolio(proposal);
+        final boolean isAccepted = passes(position, leg, reason);
         if (!isAccepted) {
-            HedgeOutcomes.onFailure(position, leg, state.clock().nowNs());
+            HedgeOutcomes.onFailure(position, leg, reason, state.clock().nowNs());
         }
         return isAccepted;
     }

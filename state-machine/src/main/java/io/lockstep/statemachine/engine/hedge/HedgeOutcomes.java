@@ -1,6 +1,7 @@
 package io.lockstep.statemachine.engine.hedge;
 
 import io.lockstep.statemachine.engine.Money;
+import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.HedgeRole;
 import io.lockstep.statemachine.engine.order.OrderState;
@@ -18,14 +19,15 @@ final class HedgeOutcomes {
                 order.goal() == SyntheticOrder.Goal.CANCEL && order.attempt().state() == OrderState.CANCELLED;
         if (order.hedgeRole() != HedgeRole.NONE && order.isEnded() && order.filledLots() == 0 && !wasWithdrawn) {
             final HedgeLeg leg = position.leg(order.shard());
-            onFailure(position, leg, nowNs);
+            onFailure(position, leg, RejectReason.NONE, nowNs);
             if (leg.failures == 1 && order.hedgeRole() == HedgeRole.HEDGE && order.state() == OrderState.REJECTED) {
                 leg.retryAtNs = nowNs; // a fresh price may be all that it needs
             }
         }
     }
 
-    static void onFailure(HedgedPosition position, HedgeLeg leg, long nowNs) {
+    static void onFailure(HedgedPosition position, HedgeLeg leg, RejectReason rejection, long nowNs) {
+        leg.rejection = position.hasPhase() ? rejection : RejectReason.NONE;
         final long retryNs = Math.min(position.get(HedgeSetting.RETRY_NS), Long.MAX_VALUE / 4 / MAX_RETRY_FACTOR);
         leg.retryAtNs = nowNs + retryNs * Math.clamp(leg.failures, 1, MAX_RETRY_FACTOR);
         leg.failures++;
