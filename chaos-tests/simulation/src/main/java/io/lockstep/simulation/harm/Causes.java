@@ -216,6 +216,7 @@ final class Causes {
         if (hedge == null
                 || hedge.hedgesFills()
                 || isTroubled(owner)
+                || evidence.world().troubles().hasUnreadTransfer(owner.shardId())
                 || (market.isSpot() && evidence.imbalanceLots(hedge) > Math.max(0, evidence.lots(owner)))) {
             return true;
         }

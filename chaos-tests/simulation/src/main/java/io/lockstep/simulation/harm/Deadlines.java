@@ -1,14 +1,18 @@
 package io.lockstep.simulation.harm;
 
 import io.lockstep.simulation.world.Checker;
+import io.lockstep.simulation.world.TradedMarket;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.hedge.HedgeSetting;
 import io.lockstep.statemachine.engine.hedge.HedgedPosition;
+import io.lockstep.statemachine.engine.risk.Margins;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Measures how long each harm has lasted. Its only excuse is a {@link Notice} that names a true cause. */
 final class Deadlines {
@@ -86,11 +90,17 @@ final class Deadlines {
 
     private String describe(Owner owner, EngineState state) {
         final HedgedPosition hedge = owner.hedge(state);
+        final TradedMarket market = evidence.market(owner);
         return owner + " holds " + evidence.lots(owner) + " lots, at a minimum order of " + evidence.minLots(owner)
+                + "; the cell's distance to liquidation " + new Margins(state).knownDistancePpm(owner.shard(state))
+                + " ppm; free at the venue " + evidence.world().venue(market).freeUnits(market) + " units"
                 + (hedge == null
                         ? ""
                         : "; hedged target " + hedge.targetLots() + ", " + hedge.phase() + ", obstacle "
-                                + hedge.obstacle())
+                                + hedge.obstacle() + ", settings "
+                                + Stream.of(HedgeSetting.values())
+                                        .map(each -> each.parameterName() + " " + hedge.get(each))
+                                        .toList())
                 + "; orders "
                 + owner.orders(state)
                         .map(each -> each.orderId() + " " + each.role() + " " + each.side() + " " + each.leavesLots()

@@ -20,7 +20,9 @@ import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.protection.BlockedLegs;
 import io.lockstep.statemachine.engine.risk.StateCause;
 import io.lockstep.statemachine.headline.HedgeFigures;
+import io.lockstep.venue.exchange.account.Holding;
 import io.lockstep.venue.exchange.account.PaperAccount;
+import io.lockstep.venue.exchange.account.Position;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -152,7 +154,11 @@ final class HedgeWatch {
             disturbances.note(leg, state);
         }
         final long nearNs = evidence.nowNs() - nearSinceNs.getOrDefault(leg, evidence.nowNs());
-        if (evidence.side(leg) == 0 || (distance >= 0.8 * guarded && (nearNs < MARK_NS || causes.isTroubled(leg)))) {
+        final boolean isUnseen =
+                !position.isNearLiquidation() && evidence.world().troubles().hasUnreadTransfer(leg.shardId());
+        if (evidence.side(leg) == 0
+                || (isUnseen && nearNs == 0)
+                || (distance >= 0.8 * guarded && (nearNs < MARK_NS || causes.isTroubled(leg)))) {
             nearSinceNs.remove(leg);
         } else {
             nearSinceNs.putIfAbsent(leg, evidence.nowNs());
@@ -176,14 +182,16 @@ final class HedgeWatch {
         final TradedMarket market = evidence.market(leg);
         final ModelledVenue venue = evidence.world().venue(market);
         final PaperAccount account = venue.account(market);
-        final io.lockstep.venue.exchange.account.Holding holding = account.holding(venue.listing(market));
+        final Holding holding = account.holding(venue.listing(market));
         final int side = Long.signum(evidence.lots(leg));
         if (market.isSpot() || side * holding.positionLots() <= 0) {
             return Double.POSITIVE_INFINITY;
         }
-        final long ticks = venue.exchange()
-                .margins()
-                .liquidationTicks(account, holding.held().getFirst());
+        final Position held = holding.held().stream()
+                .filter(each -> side * each.lots() > 0)
+                .findFirst()
+                .orElseThrow();
+        final long ticks = venue.exchange().margins().liquidationTicks(account, held);
         final double alone = ticks <= 0 ? Double.POSITIVE_INFINITY : side * (1 - (double) ticks / evidence.ticks(leg));
         long netUnits = 0;
         for (TradedMarket each : evidence.markets().ofAccount(market.accountId())) {

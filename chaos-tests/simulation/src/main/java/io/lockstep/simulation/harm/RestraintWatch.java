@@ -3,7 +3,7 @@ package io.lockstep.simulation.harm;
 import io.lockstep.codecs.log.LeaseRenewDecoder;
 import io.lockstep.codecs.log.LeaseRequestDecoder;
 import io.lockstep.codecs.log.StrategyCommandDecoder;
-import io.lockstep.codecs.outbox.PlaceOrderDecoder;
+import io.lockstep.codecs.outbox.OrderChangedDecoder;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.statemachine.engine.EngineState;
@@ -26,7 +26,7 @@ final class RestraintWatch {
     private final Evidence evidence;
     private final Disturbances disturbances;
     private final Set<Integer> disconnectedAccounts = new HashSet<>();
-    private final Set<Long> sentOrders = new HashSet<>();
+    private final Set<Long> seenOrders = new HashSet<>();
     private final Map<Owner, Long> tradedBackNs = new HashMap<>();
     private Map<HedgedPosition, Long> oneSidedSinceNs = Map.of();
 
@@ -47,14 +47,16 @@ final class RestraintWatch {
             }
         });
         step.onInput(new StrategyCommandDecoder(), _ -> tradedBackNs.clear());
-        step.onOutputs(new PlaceOrderDecoder(), place -> {
-            final SyntheticOrder order = state.orders().find(place.orderId());
-            final HedgedPosition position =
-                    order == null ? null : Owner.of(order).hedge(state);
-            if (order != null && position != null && sentOrders.add(order.orderId()) && step.isChecked()) {
-                checkOrder(order, position, step);
-            }
-        });
+        step.onOutputs(
+                new OrderChangedDecoder(),
+                change -> { // an order is decided before it can be placed
+                    final SyntheticOrder order = state.orders().find(change.orderId());
+                    final HedgedPosition position =
+                            order == null ? null : Owner.of(order).hedge(state);
+                    if (order != null && position != null && seenOrders.add(order.orderId()) && step.isChecked()) {
+                        checkOrder(order, position, step);
+                    }
+                });
         final Map<HedgedPosition, Long> earlier = oneSidedSinceNs;
         oneSidedSinceNs = new HashMap<>();
         for (HedgedPosition position : HedgeFigures.positions(state)) {

@@ -212,6 +212,7 @@ final class StopWatch {
                     -order.side().sign());
             if (isFixedStop(order)
                     && !order.isTriggered()
+                    && !order.isHeld()
                     && order.leavesLots() > 0
                     && evidence.side(key.owner) == key.side
                     && isPassed(key, order.terms().triggerTicks(), evidence.ticks(key.owner), 1)) {

@@ -144,6 +144,7 @@ final class ExchangeFaults {
         final BigDecimal amount = BigDecimal.valueOf(venue.freeUnits(market) / RandomLimits.USDT * percent / 100);
         final Consumer<BigDecimal> transfer = change -> {
             if (change.signum() != 0) {
+                world.troubles().onTransfer(market);
                 venue.exchange()
                         .accounts()
                         .transfers()

@@ -9,16 +9,21 @@ public final class Troubles {
     /** A lease, stale prices and the longest delay of a retry all end within this time. */
     private static final long AFTERMATH_NS = 12 * VirtualTime.SECOND;
 
+    /** A gateway reads its account's history every ten seconds. */
+    private static final long HISTORY_NS = 11 * VirtualTime.SECOND;
+
     private final VirtualTime time;
     private final Markets markets;
     private final int[] faults;
     private final long[] lastNs;
+    private final long[] transferredNs;
 
     Troubles(VirtualTime time, Markets markets) {
         this.time = time;
         this.markets = markets;
         faults = new int[markets.size()];
         lastNs = new long[markets.size()];
+        transferredNs = new long[markets.size()];
     }
 
     /** Returns the action that ends the fault. */
@@ -48,6 +53,15 @@ public final class Troubles {
 
     public boolean affects(int shardId) {
         return faults[shardId] > 0 || time.nowNs() - lastNs[shardId] < AFTERMATH_NS;
+    }
+
+    public void onTransfer(TradedMarket market) {
+        markets.ofAccount(market.accountId()).forEach(each -> transferredNs[each.id()] = time.nowNs());
+    }
+
+    /** Whether the cell may still count the funds from before a deposit or withdrawal. */
+    public boolean hasUnreadTransfer(int shardId) {
+        return time.nowNs() - transferredNs[shardId] < HISTORY_NS;
     }
 
     public boolean affectsAny() {
