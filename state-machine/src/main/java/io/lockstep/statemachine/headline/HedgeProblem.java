@@ -99,7 +99,7 @@ public record HedgeProblem(
             }
         }
         return legs.stream()
-                .filter(leg -> leg.failures() > 1)
+                .filter(leg -> leg.isFailing(state.clock().nowNs()))
                 .map(leg -> new Wait(
                         leg,
                         leg.rejection() == RejectReason.NONE

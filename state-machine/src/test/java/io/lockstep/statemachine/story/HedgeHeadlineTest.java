@@ -66,6 +66,14 @@ final class HedgeHeadlineTest {
     }
 
     @Test
+    void shouldNotBlameTheVenueWhileASliceRests() {
+        run("set 1 makerForNs 60000000000; start 1; report 1/EA-1 REJECTED; time +200ms; report 2/EA-1 REJECTED");
+        run("time +200ms; report 3/EA-1 ACCEPTED");
+        pass(3);
+        assertThat(HedgeProblem.of(state())).isEmpty();
+    }
+
+    @Test
     void shouldNameTheLimitThatRejectsEverySliceOfAnExit() {
         run("limit WINDOW_NS 60000000000; limit ORDERS_PER_WINDOW 2; " + OPEN
                 + "exit 1; time +200ms; time +100ms; quote 0 50@99 50@101");

@@ -27,6 +27,9 @@ final class Causes {
     /** Covers the longest delay of a retry. */
     private static final long FAILURE_MEMORY_NS = 12 * VirtualTime.SECOND;
 
+    /** A hedged position's retries are up to this many times its setting apart. */
+    private static final long MAX_RETRY_FACTOR = 16;
+
     private static final Set<String> FAULTS = Set.of(
             "NO_GATEWAY",
             "GATEWAY_BLOCKED",
@@ -137,7 +140,7 @@ final class Causes {
             case "STALE_VALUATION" -> evidence.world().troubles().affectsAny();
             case "NO_FILL" -> owner.trade(state).stream().anyMatch(this::ordersFail);
             case "REFUSED" -> ordersFail(owner);
-            case "ORDERS_FAIL" -> ordersFail(owner) || isInCooldownOfFailure(owner, state);
+            case "ORDERS_FAIL" -> ordersFail(owner) || awaitsRetry(owner, state);
             case "FAILED_HEDGES", "HEDGE_PAUSED" ->
                 owner.trade(state).stream()
                         .map(Owner::shardId)
@@ -167,11 +170,11 @@ final class Causes {
         };
     }
 
-    private boolean isInCooldownOfFailure(Owner owner, EngineState state) {
+    private boolean awaitsRetry(Owner owner, EngineState state) {
         final HedgedPosition hedge = owner.hedge(state);
         return hedge != null
                 && evidence.nowNs() - failedNs.getOrDefault(owner.shardId(), 0L)
-                        < FAILURE_MEMORY_NS + hedge.get(HedgeSetting.COOLDOWN_NS);
+                        < FAILURE_MEMORY_NS + MAX_RETRY_FACTOR * hedge.get(HedgeSetting.RETRY_NS);
     }
 
     /** If the cell keeps replacing its own request, the venue is not the cause. */

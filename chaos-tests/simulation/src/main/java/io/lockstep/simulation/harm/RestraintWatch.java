@@ -27,7 +27,7 @@ final class RestraintWatch {
     private final Disturbances disturbances;
     private final Set<Integer> disconnectedAccounts = new HashSet<>();
     private final Set<Long> seenOrders = new HashSet<>();
-    private final Map<Owner, Long> tradedBackNs = new HashMap<>();
+    private final Map<HedgedPosition, Long> tradedBackNs = new HashMap<>();
     private Map<HedgedPosition, Long> oneSidedSinceNs = Map.of();
 
     RestraintWatch(Evidence evidence, Disturbances disturbances) {
@@ -77,14 +77,15 @@ final class RestraintWatch {
             if (disconnectedAccounts.contains(evidence.market(second).accountId())
                     && (grows || evidence.side(second) != 0)) {
                 evidence.fail(Checker.HEDGED, owner + " sends a slice, although the other leg is disconnected");
-            } else if (grows && nowNs - tradedBackNs.getOrDefault(owner, 0L) < position.get(HedgeSetting.COOLDOWN_NS)) {
+            } else if (grows
+                    && nowNs - tradedBackNs.getOrDefault(position, 0L) < position.get(HedgeSetting.COOLDOWN_NS)) {
                 evidence.fail(Checker.BOUNDED, owner + " sends a slice in the cooldown after a failed hedge");
             }
         } else if (order.hedgeRole() == HedgeRole.HEDGE) {
             if (grows && order.side().sign() * outsideLots(owner, step) < -evidence.toleratedLots(position)) {
                 evidence.fail(Checker.BOUNDED, owner + " buys back what was reduced from outside");
             } else if (isFirst && !disturbances.existsSince(owner, oneSidedSinceNs.getOrDefault(position, 0L))) {
-                tradedBackNs.put(owner, nowNs);
+                tradedBackNs.put(position, nowNs);
             }
         }
     }

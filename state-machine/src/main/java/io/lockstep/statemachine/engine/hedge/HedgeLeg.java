@@ -16,6 +16,8 @@ public final class HedgeLeg {
     /** A new order stays 2% above the minimum value, because the price may fall before it arrives. */
     private static final long HEADROOM_DIVISOR = 50;
 
+    private static final long RESPONSE_NS = 2_000_000_000L;
+
     private final Shard shard;
     private final int ownerId;
     private final long divisor;
@@ -174,8 +176,10 @@ public final class HedgeLeg {
         return side == Side.BUY ? shard.book().askTicks() : shard.book().bidTicks();
     }
 
-    public long failures() {
-        return failures;
+    /** Whether two orders in a row have failed, and the next one is about to be sent or is in flight. Only reports use it. */
+    public boolean isFailing(long nowNs) {
+        return failures > 1
+                && (nowNs - retryAtNs < RESPONSE_NS || inFlightUnits(Side.BUY) + inFlightUnits(Side.SELL) > 0);
     }
 
     public RejectReason rejection() {
