@@ -2,7 +2,7 @@ package io.lockstep.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lockstep.simulation.programs.Programs;
+import io.lockstep.simulation.programs.TickProgram;
 import io.lockstep.statemachine.engine.bot.IntentKind;
 import io.lockstep.statemachine.engine.hedge.HedgeSetting;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
@@ -57,7 +57,7 @@ final class DrawnRequestsTest {
     void shouldDrawEveryTradingMethodLimitAndSetting(@TempDir Path directory) throws ReflectiveOperationException {
         final Set<String> missing = expected();
         final ClassLoader loader = new MutantLoader(
-                (name, bytes) -> name.startsWith(Programs.class.getPackageName()) ? noteCalls(bytes) : bytes,
+                (name, bytes) -> name.startsWith(TickProgram.class.getPackageName()) ? noteCalls(bytes) : bytes,
                 getClass().getClassLoader());
 
         missing.removeAll((Set<?>) loader.loadClass(DrawnRequests.class.getName())

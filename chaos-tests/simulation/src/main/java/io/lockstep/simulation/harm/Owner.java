@@ -1,6 +1,5 @@
 package io.lockstep.simulation.harm;
 
-import io.lockstep.simulation.positions.ApiView;
 import io.lockstep.simulation.stops.UserView;
 import io.lockstep.simulation.world.Markets;
 import io.lockstep.statemachine.engine.EngineState;

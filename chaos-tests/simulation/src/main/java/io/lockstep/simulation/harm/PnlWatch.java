@@ -4,7 +4,6 @@ import io.lockstep.codecs.log.PositionAssignedDecoder;
 import io.lockstep.codecs.outbox.FillAppliedDecoder;
 import io.lockstep.codecs.outbox.PositionChangedDecoder;
 import io.lockstep.codecs.outbox.PostingReason;
-import io.lockstep.simulation.positions.ApiView;
 import io.lockstep.simulation.stops.Message;
 import io.lockstep.simulation.stops.StopChecker;
 import io.lockstep.simulation.world.Checker;

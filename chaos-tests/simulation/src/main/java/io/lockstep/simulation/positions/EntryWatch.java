@@ -10,6 +10,7 @@ import io.lockstep.codecs.outbox.FillAppliedDecoder;
 import io.lockstep.codecs.outbox.OrderChangedDecoder;
 import io.lockstep.codecs.outbox.ProposalRejectedDecoder;
 import io.lockstep.codecs.outbox.RejectReason;
+import io.lockstep.simulation.harm.ApiView;
 import io.lockstep.simulation.harm.Owner;
 import io.lockstep.simulation.harm.PnlWatch;
 import io.lockstep.simulation.harm.Step;

@@ -6,6 +6,7 @@ import io.lockstep.commands.CancelOrder;
 import io.lockstep.commands.CloseTrade;
 import io.lockstep.commands.PlaceOrder;
 import io.lockstep.commands.SetStop;
+import io.lockstep.simulation.harm.ApiView;
 import io.lockstep.simulation.harm.Owner;
 import io.lockstep.simulation.stops.UserView;
 import io.lockstep.simulation.world.TradedMarket;

@@ -7,6 +7,7 @@ import io.lockstep.codecs.log.StrategyAction;
 import io.lockstep.commands.CancelAll;
 import io.lockstep.commands.ClosePosition;
 import io.lockstep.commands.Retire;
+import io.lockstep.simulation.harm.ApiView;
 import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.simulation.world.World;
 import io.lockstep.statemachine.engine.IdleShards;

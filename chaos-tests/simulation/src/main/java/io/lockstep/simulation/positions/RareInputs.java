@@ -8,7 +8,7 @@ import io.lockstep.codecs.log.PositionAssignedEncoder;
 import io.lockstep.codecs.log.ToleranceSetEncoder;
 import io.lockstep.codecs.log.TradeCloseRequestedEncoder;
 import io.lockstep.codecs.log.TradeStopSetEncoder;
-import io.lockstep.simulation.programs.Programs;
+import io.lockstep.simulation.world.Programs;
 import io.lockstep.simulation.world.TradedMarket;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.simulation.world.Voice;

@@ -1,6 +1,7 @@
 package io.lockstep.simulation.positions;
 
 import io.lockstep.codecs.log.LeverageRequestedDecoder;
+import io.lockstep.simulation.harm.ApiView;
 import io.lockstep.simulation.harm.HarmChecker;
 import io.lockstep.simulation.harm.VenueFills;
 import io.lockstep.simulation.stops.Message;

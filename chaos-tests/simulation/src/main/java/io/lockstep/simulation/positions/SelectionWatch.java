@@ -2,6 +2,7 @@ package io.lockstep.simulation.positions;
 
 import io.lockstep.codecs.log.MessageHeaderDecoder;
 import io.lockstep.codecs.log.PairsSelectedDecoder;
+import io.lockstep.simulation.harm.ApiView;
 import io.lockstep.simulation.harm.Owner;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.ClusterObserver;

@@ -2,12 +2,12 @@ package io.lockstep.simulation.positions;
 
 import io.lockstep.commands.ClosePosition;
 import io.lockstep.commands.ControlStrategy;
-import io.lockstep.simulation.programs.Programs;
 import io.lockstep.simulation.stops.Setup;
 import io.lockstep.simulation.stops.StopChecker;
 import io.lockstep.simulation.world.ClusterObserver;
 import io.lockstep.simulation.world.ModelledVenue;
 import io.lockstep.simulation.world.OutsideAccess;
+import io.lockstep.simulation.world.Programs;
 import io.lockstep.simulation.world.TradedMarket;
 import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.simulation.world.VirtualTime;

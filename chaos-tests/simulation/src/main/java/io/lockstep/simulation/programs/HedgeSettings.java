@@ -1,18 +1,18 @@
 package io.lockstep.simulation.programs;
 
-import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.statemachine.engine.hedge.HedgeSetting;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
 /** Draws the settings of a hedged position. A new setting does not compile until it has values here. */
-final class HedgeSettings {
+public final class HedgeSettings {
     private HedgeSettings() {}
 
     /** About half of the settings, and always the cooldown, whose default of a minute would outlast most worlds. */
-    static Map<HedgeSetting, Long> draw(long seed) {
+    public static Map<HedgeSetting, Long> draw(long seed) {
         final SplittableRandom random = new SplittableRandom(seed);
         final Map<HedgeSetting, Long> settings = new EnumMap<>(HedgeSetting.class);
         for (HedgeSetting setting : HedgeSetting.values()) {
@@ -42,6 +42,6 @@ final class HedgeSettings {
     }
 
     private static long[] millis(long... values) {
-        return LongStream.of(values).map(each -> each * VirtualTime.MS).toArray();
+        return LongStream.of(values).map(TimeUnit.MILLISECONDS::toNanos).toArray();
     }
 }

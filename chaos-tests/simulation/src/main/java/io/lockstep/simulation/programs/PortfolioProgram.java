@@ -40,8 +40,8 @@ public final class PortfolioProgram implements PortfolioStrategy {
     public PortfolioProgram(Portfolio portfolio, StrategyContext context) {
         this.portfolio = portfolio;
         this.context = context;
-        style = portfolio.param(Programs.STYLE, 0, 0, Integer.MAX_VALUE);
-        decision = portfolio.param(Programs.DECISION, 0, 0, Integer.MAX_VALUE);
+        style = portfolio.param(ProgramParameters.STYLE, 0, 0, Integer.MAX_VALUE);
+        decision = portfolio.param(ProgramParameters.DECISION, 0, 0, Integer.MAX_VALUE);
         state = portfolio.state("state", 4);
         orderIds = portfolio.state("orderIds", 4);
         readings = portfolio.state("readings", 1);
@@ -76,7 +76,7 @@ public final class PortfolioProgram implements PortfolioStrategy {
         if (number != state.get(LAST_DECISION)) {
             state.set(LAST_DECISION, number);
             state.set(TARGET_LOTS, 0);
-            decide(Programs.shardOf(number), number);
+            decide(ProgramParameters.shardOf(number), number);
         } else if (state.get(TARGET_LOTS) != 0
                 && shard(instrument).shardId() == state.get(FIRST_LEG)
                 && find((int) state.get(SECOND_LEG)) != null) {
@@ -200,7 +200,7 @@ public final class PortfolioProgram implements PortfolioStrategy {
     }
 
     private int ownerId() {
-        return Programs.ownerOf((long) style.get());
+        return ProgramParameters.ownerOf((long) style.get());
     }
 
     private Shard shard(Instrument instrument) {

@@ -1,6 +1,5 @@
 package io.lockstep.simulation.programs;
 
-import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.bot.IntentKind;
@@ -9,10 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /** Draws one decision of a portfolio or a bot, from its positions and the prices. */
-final class RandomDecision {
+public final class RandomDecision {
     private final int ownerId;
     private final List<Shard> shards = new ArrayList<>();
     private final Style style;
@@ -30,7 +30,7 @@ final class RandomDecision {
     }
 
     /** Empty if the program does not trade the shard. */
-    static List<Intent> draw(int ownerId, Slots<Shard> traded, Style style, int shardId, long seed) {
+    public static List<Intent> draw(int ownerId, Slots<Shard> traded, Style style, int shardId, long seed) {
         final RandomDecision decision = new RandomDecision(ownerId, traded, style, new SplittableRandom(seed));
         decision.shards.stream().filter(each -> each.shardId() == shardId).forEach(decision::move);
         return decision.intents;
@@ -82,7 +82,7 @@ final class RandomDecision {
                     shard.shardId(),
                     Style.near(shard, random),
                     0,
-                    random.nextLong(1, 3_000) * VirtualTime.MS));
+                    TimeUnit.MILLISECONDS.toNanos(random.nextLong(1, 3_000))));
         }
     }
 
@@ -142,7 +142,7 @@ final class RandomDecision {
     }
 
     private void rule(Shard shard) {
-        final long durationNs = random.nextLong(8) * VirtualTime.SECOND;
+        final long durationNs = TimeUnit.SECONDS.toNanos(random.nextLong(8));
         switch (random.nextInt(5)) {
             case 0 -> add(IntentKind.MAX_POSITIONS, shard, random.nextInt(5));
             case 1 -> add(IntentKind.COOLDOWN, shard, durationNs);

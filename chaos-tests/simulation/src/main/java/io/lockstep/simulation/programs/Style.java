@@ -17,7 +17,7 @@ import java.util.SplittableRandom;
  * @param repeats whether it repeats its last hedged target at each quote
  * @param reacts whether a fill can cause a decision
  */
-record Style(
+public record Style(
         List<Move> moves,
         long maxUsdt,
         long stopPpm,
@@ -43,7 +43,7 @@ record Style(
         }
     }
 
-    static Style of(long seed) {
+    public static Style of(long seed) {
         final SplittableRandom random = new SplittableRandom(seed);
         final List<Move> moves = new ArrayList<>(List.of(Move.HEDGE));
         for (Move move : Move.values()) {
@@ -59,7 +59,7 @@ record Style(
     }
 
     /** In whole steps. It is sometimes below the minimum order. */
-    long lots(Shard shard, SplittableRandom random) {
+    public long lots(Shard shard, SplittableRandom random) {
         final long usdt = random.nextInt(12) == 0 ? random.nextLong(1, 12) : random.nextLong(maxUsdt / 5, maxUsdt);
         final long lots = usdt
                 * 10_000_000_000L

@@ -1,6 +1,5 @@
 package io.lockstep.simulation.programs;
 
-import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.bot.IntentKind;
 import io.lockstep.statemachine.engine.hedge.HedgeSetting;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 
 /** A tick strategy on two legs. Whenever its parameter changes, it makes one random decision with its own orders or its hedged position. */
 public final class TickProgram implements Strategy {
@@ -33,8 +33,8 @@ public final class TickProgram implements Strategy {
 
     public TickProgram(StrategyContext context) {
         this.context = context;
-        styleSeed = context.parameter(Programs.STYLE, 0, 0, Integer.MAX_VALUE);
-        decision = context.parameter(Programs.DECISION, 0, 0, Integer.MAX_VALUE);
+        styleSeed = context.parameter(ProgramParameters.STYLE, 0, 0, Integer.MAX_VALUE);
+        decision = context.parameter(ProgramParameters.DECISION, 0, 0, Integer.MAX_VALUE);
         lastDecision = context.variable(0);
     }
 
@@ -79,7 +79,7 @@ public final class TickProgram implements Strategy {
     }
 
     private int ownerId() {
-        return Programs.ownerOf(styleSeed.get());
+        return ProgramParameters.ownerOf(styleSeed.get());
     }
 
     private long heldLots(Shard shard) {
@@ -111,7 +111,7 @@ public final class TickProgram implements Strategy {
                 case EXITS -> exit();
                 case LIMIT_ORDER -> quote(shard);
                 case CANCEL -> changeOrder();
-                case RULES -> context.schedule(random.nextLong(VirtualTime.SECOND), random.nextInt());
+                case RULES -> context.schedule(random.nextLong(TimeUnit.SECONDS.toNanos(1)), random.nextInt());
                 case HEDGE, HEDGE_ALL_COINS -> hedge();
                 case HEDGE_FILLS -> hedgeFills();
             }
@@ -128,7 +128,7 @@ public final class TickProgram implements Strategy {
                     entry.limit(Style.near(shard, random))
                             .timeInForce(TimeInForce.IOC)
                             .retries(random.nextInt(3));
-                case 1 -> entry.market().retryUnsentFor(VirtualTime.SECOND);
+                case 1 -> entry.market().retryUnsentFor(TimeUnit.SECONDS.toNanos(1));
                 case 2 -> entry.stop(style.away(shard, side.sign(), random));
                 case 3 -> entry.market().stopAt(style.away(shard, -side.sign(), random));
                 case 4 -> {

@@ -2,8 +2,8 @@ package io.lockstep.simulation.recovery;
 
 import io.lockstep.cell.audit.VenueLedgerFile;
 import io.lockstep.codecs.venue.Exchange;
+import io.lockstep.simulation.harm.ApiView;
 import io.lockstep.simulation.positions.Action;
-import io.lockstep.simulation.positions.ApiView;
 import io.lockstep.simulation.positions.Drill;
 import io.lockstep.simulation.positions.Users;
 import io.lockstep.simulation.stops.StopChecker;

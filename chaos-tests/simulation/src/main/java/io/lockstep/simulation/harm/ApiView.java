@@ -1,4 +1,4 @@
-package io.lockstep.simulation.positions;
+package io.lockstep.simulation.harm;
 
 import io.lockstep.codecs.log.TriggerBy;
 import io.lockstep.codecs.outbox.OrderType;

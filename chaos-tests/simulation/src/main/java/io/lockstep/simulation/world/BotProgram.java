@@ -1,11 +1,11 @@
-package io.lockstep.simulation.programs;
+package io.lockstep.simulation.world;
 
 import io.lockstep.codecs.log.BotClaimEncoder;
 import io.lockstep.codecs.log.BotDecisionEncoder;
 import io.lockstep.codecs.log.DecisionEnd;
-import io.lockstep.simulation.world.UnsequencedClient;
-import io.lockstep.simulation.world.VirtualTime;
-import io.lockstep.simulation.world.World;
+import io.lockstep.simulation.programs.Intent;
+import io.lockstep.simulation.programs.RandomDecision;
+import io.lockstep.simulation.programs.Style;
 import io.lockstep.statemachine.engine.bot.BotLease;
 import io.lockstep.statemachine.engine.bot.BotStrategy;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;

@@ -1,4 +1,4 @@
-package io.lockstep.simulation.programs;
+package io.lockstep.simulation.world;
 
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.PairsSelectedEncoder;
@@ -7,9 +7,11 @@ import io.lockstep.codecs.log.StrategyAction;
 import io.lockstep.codecs.log.StrategyCommandEncoder;
 import io.lockstep.codecs.log.StrategyDefinedEncoder;
 import io.lockstep.codecs.log.StrategyParameterSetEncoder;
-import io.lockstep.simulation.world.TradedMarket;
-import io.lockstep.simulation.world.Voice;
-import io.lockstep.simulation.world.World;
+import io.lockstep.simulation.programs.HedgeSettings;
+import io.lockstep.simulation.programs.PortfolioProgram;
+import io.lockstep.simulation.programs.ProgramParameters;
+import io.lockstep.simulation.programs.Style;
+import io.lockstep.simulation.programs.TickProgram;
 import io.lockstep.statemachine.engine.Shard;
 import java.util.Arrays;
 import java.util.List;
@@ -24,12 +26,6 @@ public final class Programs {
     public static final int PAIR = 11;
     public static final int END = 12;
 
-    static final String STYLE = "style";
-    static final String DECISION = "decision";
-
-    /** A parameter's lowest digit in this base names the owner of a style, or the shard of a decision. */
-    private static final int BASE = 16;
-
     private final World world;
     private final Voice desk;
     private final int[] styles = new int[END];
@@ -43,25 +39,13 @@ public final class Programs {
         desk = world.desk();
         final SplittableRandom random =
                 new SplittableRandom(~world.settings().rules().programSeed());
-        Arrays.setAll(styles, id -> parameter(id, random));
+        Arrays.setAll(styles, id -> ProgramParameters.draw(id, random));
         bot = new BotProgram(world, Style.of(styles[BOT]));
         tickLegs = legs(busyShard, random);
         pairLegs = legs(busyShard, random);
         pairKind = random.nextBoolean() || pairLegs.getLast().isSpot()
                 ? "manual"
                 : pairLegs.getFirst().isSpot() ? "spot-perp" : "perp-perp";
-    }
-
-    private static int parameter(int digit, SplittableRandom random) {
-        return BASE * random.nextInt(1, Integer.MAX_VALUE / BASE) + digit;
-    }
-
-    static int ownerOf(long style) {
-        return (int) (style % BASE);
-    }
-
-    static int shardOf(long decision) {
-        return (int) (decision % BASE);
     }
 
     private List<TradedMarket> legs(int busyShard, SplittableRandom random) {
@@ -85,9 +69,9 @@ public final class Programs {
                 set(PAIR, "targetLots", 0);
                 set(PAIR, "enterPpm", -1_000_000);
             } else if (id != BOT) {
-                set(id, STYLE, styles[id]);
+                set(id, ProgramParameters.STYLE, styles[id]);
             }
-            if (id != TICK && id != PAIR && styles[id] / BASE % 4 == 0) {
+            if (id != TICK && id != PAIR && styles[id] / ProgramParameters.BASE % 4 == 0) {
                 set(
                         id,
                         "capital" + Unit.DECIMAL_SUFFIX,
@@ -128,14 +112,14 @@ public final class Programs {
                             ? 0
                             : side * Style.of(styles[PAIR]).lots(first, random));
         } else {
-            set(id, DECISION, parameter(shardId, random));
+            set(id, ProgramParameters.DECISION, ProgramParameters.draw(shardId, random));
         }
         return "owner-" + id + " decides";
     }
 
     /** No program makes another decision by itself. */
     public void idle() {
-        IntStream.rangeClosed(FIRST, TICK).forEach(id -> set(id, DECISION, 0));
+        IntStream.rangeClosed(FIRST, TICK).forEach(id -> set(id, ProgramParameters.DECISION, 0));
     }
 
     /** A pair list drops a shard, or ends. A new version of the program may then leave that shard out. Returns a description. */
