@@ -145,6 +145,7 @@ final class StoredCellsTest {
             assertThat(cell.command("show")).contains("halts: none");
 
             final long fills = cell.venueFills();
+            cell.exitPairs();
             cell.flatten();
             assertThat(cell.venueFills() - fills)
                     .isGreaterThanOrEqualTo(stored.stream()

@@ -20,9 +20,13 @@ import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.Firm;
 import io.lockstep.python.Python;
 import io.lockstep.services.Await;
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.protection.StopState;
+import io.lockstep.statemachine.engine.strategy.StrategySlot;
+import io.lockstep.statemachine.engine.strategy.arbitrage.PairStrategy;
 import io.lockstep.strategies.KeptStrategies;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -114,11 +118,15 @@ final class StoredDeployment implements AutoCloseable {
     }
 
     /** Read from the log, so the cell need not run. */
-    List<OwnedPosition> positionsWithStops() throws IOException {
+    private EngineState state() throws IOException {
         final Path archive = data.resolve("node-0/archive");
         final Replay replay = new Replay(KeptStrategies.besideArchive(archive), (_, _, _, _) -> {}, (_, _, _) -> {});
         new LogReader(archive, true).read(Long.MAX_VALUE, new LogFrames(replay));
-        return Stream.of(new Protection(replay.host().state()).positions())
+        return replay.host().state();
+    }
+
+    List<OwnedPosition> positionsWithStops() throws IOException {
+        return Stream.of(new Protection(state()).positions())
                 .filter(position -> position.state() == StopState.ARMED)
                 .toList();
     }
@@ -127,6 +135,32 @@ final class StoredDeployment implements AutoCloseable {
         return VenueLedgerFile.readAllExchanges(CellReport.ledgerIn(data)).stream()
                 .filter(VenueLedgerFile.Line::isFill)
                 .count();
+    }
+
+    /**
+     * Closes both legs of each included pair in one command. A kill stops hedging, and {@link #flatten} closes one shard after
+     * another, so it can leave a pair unhedged with no order in flight, which the cell's report forbids.
+     */
+    void exitPairs() throws Exception {
+        for (final String name : openPairs()) {
+            command("exit", name, "--force");
+        }
+        Await.until("flat pairs", () -> openPairs().isEmpty());
+    }
+
+    private List<String> openPairs() throws IOException {
+        final EngineState state = state();
+        final List<String> names = new ArrayList<>();
+        for (int id = 0; id < state.strategies().end(); id++) {
+            final StrategySlot slot = state.strategies().find(id);
+            if (slot != null && PairStrategy.isKind(slot.kind())) {
+                final HedgedPosition hedge = slot.context().shard().owners().hedge(id);
+                if (hedge != null && !hedge.isFlat()) {
+                    names.add(slot.name());
+                }
+            }
+        }
+        return names;
     }
 
     /** Judges by the state, because the command also fails for a market maker's position below the venue's minimum. */
