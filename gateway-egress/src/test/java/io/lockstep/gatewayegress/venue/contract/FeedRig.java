@@ -24,6 +24,12 @@ import org.jspecify.annotations.Nullable;
 final class FeedRig implements MarketData, AutoCloseable {
     record Quote(long bidTicks, long bidLots, long askTicks, long askLots) {}
 
+    /**
+     * The venue and the feed run only while a test waits. A pause must not count as silence, after which the feed would report STALE and
+     * then continue the same book.
+     */
+    private static final long SILENCE_NS = TimeUnit.DAYS.toNanos(1);
+
     final FeedFactory.Opened opened;
 
     /** The feed's states and the beginnings of depth messages, in order and without repetitions. */
@@ -43,7 +49,7 @@ final class FeedRig implements MarketData, AutoCloseable {
                 source,
                 live,
                 keys,
-                new FeedSettings(TimeUnit.MINUTES.toNanos(1), TimeUnit.SECONDS.toNanos(1)),
+                new FeedSettings(SILENCE_NS, TimeUnit.SECONDS.toNanos(1)),
                 _ -> this,
                 LiveListener.NONE,
                 new Bell());

@@ -166,6 +166,7 @@ public abstract class VenueContract {
 
     @Test
     final void shouldMarkTheBookStaleAndRebuildItFromASnapshotAfterADisconnect() {
+        feed.awaitSynced();
         feed.events.clear();
         feedRelay.cut();
         loop.await("a stale book", () -> feed.events.contains("STALE"));
