@@ -14,11 +14,13 @@ import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.TradingState;
+import io.lockstep.statemachine.headline.HedgeFigures;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -211,7 +213,7 @@ final class Causes {
                 && limit.tightestOf(state.scopes().of(owner.shard(state), owner.strategyId())) != RiskLimit.NONE;
     }
 
-    /** Whether the account's free USDT, by the venue's ledger, could not pay for twice the target in full. Isolated margin is always tight, and spot cannot sell what it lacks. */
+    /** Whether the account's free USDT, by the venue's ledger, could not pay for twice its planned trades in full. Isolated margin is always tight, and spot cannot sell what it lacks. */
     private boolean lacksFunds(Owner owner, EngineState state) {
         final TradedMarket market = evidence.market(owner);
         final ModelledVenue venue = evidence.world().venue(market);
@@ -223,8 +225,8 @@ final class Causes {
                 || (market.isSpot() && evidence.imbalanceLots(hedge) > Math.max(0, evidence.lots(owner)))) {
             return true;
         }
-        final long neededUnits = market.valueUnits(
-                evidence.ticks(owner), Math.abs(hedge.targetLots()) + Math.abs(evidence.imbalanceLots(hedge)));
+        final long neededUnits =
+                valueUnits(owner, evidence.imbalanceLots(hedge)) + plannedUnits(market.accountId(), state);
         final long heldUnits = evidence.markets().ofAccount(market.accountId()).stream()
                 .mapToLong(each -> each.valueUnits(
                         evidence.world().market().bidTicks(each.id()),
@@ -235,5 +237,25 @@ final class Causes {
                 || owner.shard(state).marginMode() == MarginMode.ISOLATED
                 || hasLimit(owner, state, RiskLimit.MARGIN_USE_PPM)
                 || hasLimit(owner, state, RiskLimit.LIQUIDATION_DISTANCE_PPM);
+    }
+
+    /** The value of the hedged targets and open orders that draw on an account, or whose hedges will. */
+    private long plannedUnits(int accountId, EngineState state) {
+        final Predicate<Owner> usesAccount = owner ->
+                owner.trade(state).stream().anyMatch(leg -> evidence.market(leg).accountId() == accountId);
+        long units = 0;
+        for (HedgedPosition position : HedgeFigures.positions(state)) {
+            final Owner first = Owner.of(position, position.first());
+            units += usesAccount.test(first) ? valueUnits(first, position.targetLots()) : 0;
+        }
+        for (SyntheticOrder order : Owner.openOrders(state)) {
+            final Owner owner = Owner.of(order);
+            units += !order.role().isExit() && usesAccount.test(owner) ? valueUnits(owner, order.leavesLots()) : 0;
+        }
+        return units;
+    }
+
+    private long valueUnits(Owner owner, long lots) {
+        return evidence.market(owner).valueUnits(evidence.ticks(owner), Math.abs(lots));
     }
 }

@@ -76,11 +76,23 @@ final class FundingWatch {
             // Level 10 kept no positions of the past, so a payment from before a level raise may go to any owner.
             return 2.0 * largestUnits(each -> each.shardId() == owner.shardId());
         }
-        if (evidence.pnl().sum(owner.shardId(), each -> unitsAt(each, timeNs)) == 0) {
+        final long netUnits = evidence.pnl().sum(owner.shardId(), each -> unitsAt(each, timeNs));
+        if (netUnits == 0) {
             return 2.0 * largestUnits(owner::equals); // the venue pays nothing, and so reports no time
         }
-        return (double) Math.abs(unitsAt(owner, timeNs + UNCERTAIN_NS) - unitsAt(owner, timeNs - UNCERTAIN_NS))
-                + (double) Math.abs(unitsAt(owner, timeNs)) / 100;
+        // The payment is for the net position, so each owner's part also depends on the others' trades.
+        final double netChange = (double) evidence.pnl().sum(owner.shardId(), each -> changeAround(each, timeNs));
+        return (double) changeAround(owner, timeNs)
+                + (double) Math.abs(unitsAt(owner, timeNs)) * (0.01 + 2 * netChange / (double) Math.abs(netUnits));
+    }
+
+    /** An exchange books the funding of a whole hour up to a minute later, so such a payment may also be for the positions at that hour. */
+    private long changeAround(Owner owner, long timeNs) {
+        final long hourNs = timeNs - timeNs % (3_600 * VirtualTime.SECOND);
+        final boolean mayBeLate = timeNs - hourNs <= 60 * VirtualTime.SECOND
+                && evidence.pnl().sum(owner.shardId(), each -> unitsAt(each, hourNs - 1)) != 0;
+        return Math.abs(unitsAt(owner, timeNs + UNCERTAIN_NS) - unitsAt(owner, timeNs - UNCERTAIN_NS))
+                + (mayBeLate ? Math.abs(unitsAt(owner, timeNs) - unitsAt(owner, hourNs - 1)) : 0);
     }
 
     private double largestUnits(Predicate<Owner> owners) {
