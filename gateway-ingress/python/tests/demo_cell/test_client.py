@@ -30,7 +30,12 @@ def key(demo: Demo) -> str:
 
 @pytest.fixture(scope="module")
 def client(demo: Demo, key: str) -> Client:
+    """The makers amend their eight orders until a fill, which can take minutes. So it trades by itself."""
     client = Client(demo.url, key, timeout=120)
+    wait_for(lambda: len(client.orders()) >= 8)
+    for _ in range(3):
+        client.place_order(SHARD, "BUY", "MARKET", "0.001")
+    wait_for(client.fills)
     wait_for(lambda: len(client.orders()) > 10)
     return client
 
