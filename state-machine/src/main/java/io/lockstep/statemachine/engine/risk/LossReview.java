@@ -121,7 +121,7 @@ public final class LossReview {
         final long today = clock.nowNs() / DAY_NS;
         final boolean isFirst = scope.day() == RiskScope.NO_DAY;
         final long dayStart = isFirst || today != scope.day() ? atBasis : scope.dayStartUnits();
-        final long peak = isFirst ? atBasis : Math.max(certainProfit, scope.peakUnits());
+        final long peak = isFirst ? certainProfit : Math.max(certainProfit, scope.peakUnits());
         scope.restoreProfit(today, dayStart, peak);
         if (limits.has(RiskLimit.BUDGET_LIFETIME_NS)) {
             scopes.budget().setLossUnits(dayStart - profit);
