@@ -101,12 +101,12 @@ final class Causes {
         hasLostRecords |= step.state().scopes().total().isRecovering();
     }
 
-    /** A stream that a fault has silenced stays silent until the gateway misses two fills. So the fault is back whenever an order lacks its outcome. */
+    /** A stream that a fault has silenced stays silent until the gateway misses two fills. So the fault is back whenever an order or a cancellation lacks its outcome. */
     void review(EngineState state) {
         final Map<Long, Long> earlier = unansweredSinceNs;
         unansweredSinceNs = new HashMap<>();
         for (SyntheticOrder order : Owner.openOrders(state)) {
-            if (order.terms().isImmediate()
+            if ((order.terms().isImmediate() || order.goal() == SyntheticOrder.Goal.CANCEL)
                     && order.attempt().liveLots() > 0
                     && troubledShards.contains(order.shard().shardId())) {
                 final long sinceNs = earlier.getOrDefault(order.orderId(), evidence.nowNs());

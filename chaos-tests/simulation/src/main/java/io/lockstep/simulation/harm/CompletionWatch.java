@@ -3,7 +3,10 @@ package io.lockstep.simulation.harm;
 import io.lockstep.codecs.log.PairsSelectedDecoder;
 import io.lockstep.codecs.log.StrategyAction;
 import io.lockstep.codecs.log.StrategyCommandDecoder;
+import io.lockstep.codecs.log.StrategyParameterSetDecoder;
+import io.lockstep.codecs.log.SubmitOrdersDecoder;
 import io.lockstep.codecs.log.TradeCloseRequestedDecoder;
+import io.lockstep.codecs.outbox.OrderChangedDecoder;
 import io.lockstep.codecs.outbox.ProposalRejectedDecoder;
 import io.lockstep.simulation.programs.Decision;
 import io.lockstep.simulation.programs.Intent;
@@ -84,6 +87,17 @@ final class CompletionWatch {
                         new Owner(rejection.shardId(), rejection.strategyId()),
                         (_, wanted) -> wanted.lots == 0 ? wanted : null));
         closes.keySet().removeIf(disturbances.stopsChanged(step));
+        // A later request of the owner begins a new trade.
+        step.onInput(new StrategyParameterSetDecoder(), set -> {
+            if (set.parameter().equals("targetLots")) {
+                closes.keySet().removeIf(each -> each.strategyId() == set.strategyId());
+            }
+        });
+        step.onInput(
+                new SubmitOrdersDecoder(),
+                _ -> step.onOutputs(
+                        new OrderChangedDecoder(),
+                        order -> closes.remove(new Owner(order.shardId(), order.strategyId()))));
         if (step.isChecked()) {
             step.onInput(new TradeCloseRequestedDecoder(), close -> {
                 if (close.quantityLots() == 0 && close.fractionPpm() % 1_000_000 == 0) {
@@ -155,6 +169,7 @@ final class CompletionWatch {
     private boolean isDueStopOrClose(SyntheticOrder order, Owner owner) {
         return Disturbances.isDueExit(order)
                 && order.role() != OrderRole.TARGET
+                && order.leavesLots() > order.purpose().extraLots() // otherwise it sells only unowned coins
                 && order.side().sign() == -evidence.side(owner)
                 && order.leavesLots() >= evidence.minLots(owner);
     }

@@ -91,7 +91,12 @@ final class FundingWatch {
         final long hourNs = timeNs - timeNs % (3_600 * VirtualTime.SECOND);
         final boolean mayBeLate = timeNs - hourNs <= 60 * VirtualTime.SECOND
                 && evidence.pnl().sum(owner.shardId(), each -> unitsAt(each, hourNs - 1)) != 0;
-        return Math.abs(unitsAt(owner, timeNs + UNCERTAIN_NS) - unitsAt(owner, timeNs - UNCERTAIN_NS))
+        final long nearNs =
+                UNCERTAIN_NS + evidence.fills().clockErrorNs(evidence.world().venue(evidence.market(owner)));
+        return changes.stream()
+                        .filter(each -> each.owner.equals(owner) && Math.abs(each.timeNs - timeNs) <= nearNs)
+                        .mapToLong(each -> Math.abs(each.units))
+                        .sum()
                 + (mayBeLate ? Math.abs(unitsAt(owner, timeNs) - unitsAt(owner, hourNs - 1)) : 0);
     }
 

@@ -53,7 +53,7 @@ final class RestraintWatch {
                     final SyntheticOrder order = state.orders().find(change.orderId());
                     final HedgedPosition position =
                             order == null ? null : Owner.of(order).hedge(state);
-                    if (order != null && position != null && seenOrders.add(order.orderId()) && step.isChecked()) {
+                    if (order != null && seenOrders.add(order.orderId()) && position != null && step.isChecked()) {
                         checkOrder(order, position, step);
                     }
                 });

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 
 /** The fills in the venues' ledgers, by their ids in the log. */
@@ -28,14 +29,19 @@ public final class VenueFills {
 
     private final Markets markets;
     private final Map<Key, Fill> fills = new HashMap<>();
+    private final Map<ModelledVenue, Long> clockErrorsNs = new HashMap<>();
 
     public VenueFills(World world) {
         markets = world.markets();
         for (ModelledVenue venue : world.venues()) {
+            final LongConsumer onTime = timeNs ->
+                    clockErrorsNs.merge(venue, Math.abs(timeNs - world.time().nowNs()), Math::max);
+            venue.exchange().funding().listen((_, income, _) -> onTime.accept(income.timeNs()));
             venue.exchange().listen(execution -> {
                 final PaperTrade trade = execution.trade();
                 final Listing listing = execution.order().listing();
                 if (trade != null) {
+                    onTime.accept(trade.timeNs());
                     add(
                             markets.get(listing.instrumentId()),
                             trade,
@@ -68,6 +74,11 @@ public final class VenueFills {
                         -trade.tradeId(),
                         TextIds.number(UUID.nameUUIDFromBytes(name).toString()))
                 .forEach(id -> fills.put(new Key(market.exchangeIndex(), id), fill));
+    }
+
+    /** The largest error of a venue's clock at a fill or a funding payment. Its times then need not show the order of events. */
+    long clockErrorNs(ModelledVenue venue) {
+        return clockErrorsNs.getOrDefault(venue, 0L);
     }
 
     public Fill of(FillAppliedDecoder applied) {

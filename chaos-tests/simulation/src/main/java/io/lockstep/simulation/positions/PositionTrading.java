@@ -107,7 +107,8 @@ public final class PositionTrading {
         if (users.takeRestore()
                 && world.upgrade().isEmpty()
                 && loss == null
-                && !world.cluster().isAnyReplaced()) {
+                && !world.cluster().isAnyReplaced()
+                && world.cluster().shortestLog() >= firstBackup) {
             restore();
         }
         pollLoss();

@@ -22,9 +22,7 @@ public final class DataLoss {
     /** Restarts every process, with at most so many entries of the log. */
     public void restore(int maxEntries, boolean losesJournals) throws IOException {
         final ModelledCluster cluster = world.cluster();
-        final int kept = cluster.members().stream()
-                .mapToInt(member -> member.disk().size())
-                .reduce(maxEntries, Math::min);
+        final int kept = Math.min(maxEntries, cluster.shortestLog());
         cluster.agreed().truncate(kept);
         for (final ModelledMember member : cluster.members()) {
             member.kill();

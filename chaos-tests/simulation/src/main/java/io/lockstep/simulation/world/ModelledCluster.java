@@ -323,4 +323,9 @@ public final class ModelledCluster {
             observer.onMark(mark);
         }
     }
+
+    /** The number of entries that every member has on its disk. */
+    public int shortestLog() {
+        return members().stream().mapToInt(member -> member.disk().size()).min().orElseThrow();
+    }
 }
