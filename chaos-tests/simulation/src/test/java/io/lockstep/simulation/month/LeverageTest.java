@@ -11,6 +11,7 @@ import io.lockstep.statemachine.engine.risk.Margins;
 import io.lockstep.statemachine.engine.venue.MarginStatus;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,13 +55,16 @@ class LeverageTest {
     }
 
     @Test
-    void shouldReportBybitsNewModeForAllShardsIfANewShardRequestsIt(@TempDir Path directory) {
-        try (MonthCell cell = new MonthCell(Venue.BYBIT_LINEAR, 2, 0, directory, null)) {
-            cell.addShard(0);
+    void shouldReportBybitsNewModeForAllShardsIfAnUnreadShardRequestsIt(@TempDir Path directory) {
+        try (MonthCell cell = new MonthCell(Venue.BYBIT_LINEAR, 12, 50_000_000, directory, null)) {
+            IntStream.range(0, 12).forEach(cell::addShard);
+            cell.command(new SetLeverage("11", MarginMode.ISOLATED, "5", false));
             cell.startGateway(false);
-            cell.awaitComparison();
-            cell.addShard(1);
-            cell.command(new SetLeverage("1", MarginMode.ISOLATED, "5", false));
+            cell.await(
+                    10,
+                    "the first report",
+                    () -> cell.shard(0).marginMode() == MarginMode.CROSS
+                            && cell.shard(0).leverage() > 0);
 
             cell.await(10, "the other shard's mode", () -> cell.shard(0).marginMode() == MarginMode.ISOLATED);
         }
