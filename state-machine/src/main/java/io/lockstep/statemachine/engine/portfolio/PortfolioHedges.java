@@ -70,11 +70,24 @@ public final class PortfolioHedges {
                 position.requestTarget(0);
             }
         } else if (canOpen(first, second)) {
-            host.openHedge(first.shard(), second.shard()).requestTarget(lots);
+            final HedgedPosition position = host.openHedge(first.shard(), second.shard());
+            position.requestTarget(lots);
+            if (position.hasPhase()) {
+                dropOwnEntry(first);
+                dropOwnEntry(second);
+            }
         } else {
             return false;
         }
         return true;
+    }
+
+    /** The hedged target replaces an entry that has had no fill. A new stop would otherwise be bound to that entry's side, and end with it. */
+    private static void dropOwnEntry(PortfolioLeg leg) {
+        if (leg.side() == 0 && leg.target().isPending() && leg.target().value() != 0) {
+            leg.target().drop();
+            leg.markChanged();
+        }
     }
 
     private static @Nullable String entryRefusal(PortfolioLeg first, PortfolioLeg second) {
