@@ -2,6 +2,9 @@ package io.lockstep.simulation.harm;
 
 import io.lockstep.codecs.outbox.AttemptChangedDecoder;
 import io.lockstep.codecs.outbox.OrderState;
+import io.lockstep.codecs.outbox.StateCause;
+import io.lockstep.codecs.outbox.TradingStateChangedDecoder;
+import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.ModelledVenue;
 import io.lockstep.simulation.world.TradedMarket;
 import io.lockstep.simulation.world.VirtualTime;
@@ -98,6 +101,11 @@ final class Causes {
                 .map(TradedMarket::id)
                 .filter(evidence.world().troubles()::affects)
                 .forEach(troubledShards::add);
+        step.onOutputs(new TradingStateChangedDecoder(), change -> {
+            if (change.cause() == StateCause.DIFFERENCE && troubledShards.isEmpty() && step.isChecked()) {
+                evidence.fail(Checker.ALERTED, "trading halts for a difference from the venue, without any fault");
+            }
+        });
         hasLostRecords |= step.state().scopes().total().isRecovering();
     }
 
@@ -202,7 +210,7 @@ final class Causes {
             case "GROSS_EXPOSURE" -> RiskLimit.GROSS_EXPOSURE_UNITS;
             case "NET_EXPOSURE" -> RiskLimit.NET_EXPOSURE_UNITS;
             case "FUNDS" -> RiskLimit.FUNDS_UNITS;
-            case "NO_BUDGET" -> RiskLimit.BUDGET_LIFETIME_NS;
+            case "NO_BUDGET", "FIRM_EXPOSURE", "FIRM_LOSS" -> RiskLimit.BUDGET_LIFETIME_NS;
             case "LEVERAGE_LIMIT" -> RiskLimit.MAX_LEVERAGE;
             default -> null;
         };

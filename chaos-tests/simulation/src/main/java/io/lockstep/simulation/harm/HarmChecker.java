@@ -7,6 +7,7 @@ import io.lockstep.codecs.log.MarkPriceDecoder;
 import io.lockstep.codecs.log.TradeDecoder;
 import io.lockstep.codecs.outbox.InputRejectedDecoder;
 import io.lockstep.codecs.outbox.LevelChangedDecoder;
+import io.lockstep.codecs.outbox.PlaceOrderDecoder;
 import io.lockstep.simulation.programs.Decision;
 import io.lockstep.simulation.programs.Intent;
 import io.lockstep.simulation.programs.Journal;
@@ -20,6 +21,7 @@ import io.lockstep.simulation.world.World;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.bot.BotStrategy;
 import io.lockstep.statemachine.engine.bot.IntentKind;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import java.util.ArrayList;
@@ -54,11 +56,15 @@ public final class HarmChecker {
     private final HedgeWatch hedges;
     private final TurnoverWatch turnover;
     private final RestraintWatch restraint;
+    private final LimitWatch limits;
+    private final SliceWatch slices;
+    private final LiquidationWatch liquidations;
     private final CompletionWatch completion;
     private final List<Consumer<Step>> listeners = new ArrayList<>();
     private final List<Message> outputs = new ArrayList<>();
     private final Set<Long> closedSessions = new HashSet<>();
     private long botSequence;
+    private long firstNewOrderId;
     private long reviewedNs;
 
     /** @param firstLevel the lowest behaviour level that is checked */
@@ -75,6 +81,9 @@ public final class HarmChecker {
         hedges = new HedgeWatch(evidence, deadlines, causes, disturbances);
         turnover = new TurnoverWatch(evidence, causes, disturbances);
         restraint = new RestraintWatch(evidence, disturbances);
+        limits = new LimitWatch(evidence);
+        slices = new SliceWatch(evidence);
+        liquidations = new LiquidationWatch(evidence, deadlines, causes);
         completion = new CompletionWatch(evidence, deadlines, causes, disturbances);
     }
 
@@ -144,10 +153,24 @@ public final class HarmChecker {
             hedges.onStep(step);
             turnover.onStep(step);
             restraint.onStep(step);
+            slices.onStep(step);
+            checkNewOrders(step);
             completion.onStep(step);
             listeners.forEach(each -> each.accept(step));
         }
         outputs.clear();
+    }
+
+    /** Those that are sent in the step that creates them, when limits, settings and prices are still those of the decision. */
+    private void checkNewOrders(Step step) {
+        step.onOutputs(new PlaceOrderDecoder(), place -> {
+            final SyntheticOrder order = step.state().orders().find(place.orderId());
+            if (order != null && order.orderId() >= firstNewOrderId && step.isChecked()) {
+                limits.check(order, step.state());
+                slices.check(order, step.state());
+            }
+        });
+        firstNewOrderId = step.state().orders().nextOrderId();
     }
 
     /** Other checks excuse a faulted strategy. A program makes only one mistake: it may hedge the fills of a leg that is already in use. */
@@ -209,6 +232,8 @@ public final class HarmChecker {
         stops.review(state);
         hedges.review(state);
         restraint.review(state);
+        slices.review(state);
+        liquidations.review(state);
         completion.review(state);
     }
 

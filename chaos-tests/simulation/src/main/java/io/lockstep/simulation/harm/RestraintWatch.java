@@ -12,13 +12,15 @@ import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.order.HedgeRole;
 import io.lockstep.statemachine.engine.order.NotSentCause;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.risk.TradingState;
 import io.lockstep.statemachine.headline.HedgeFigures;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/** Once the log shows a failure, a hedged position holds back and alerts. The engine has then seen the failure, so no fault excuses a delay. */
+/** Once the log shows a failure or a halt, entries are held back, and a hedged position alerts. The engine has seen the cause, so no fault excuses a delay. */
 final class RestraintWatch {
     /** The manual's 5 s for restoring the balance, and a margin. */
     private static final long ALERT_NS = 6 * VirtualTime.SECOND;
@@ -81,6 +83,10 @@ final class RestraintWatch {
                     && nowNs - tradedBackNs.getOrDefault(position, 0L) < position.get(HedgeSetting.COOLDOWN_NS)) {
                 evidence.fail(Checker.BOUNDED, owner + " sends a slice in the cooldown after a failed hedge");
             }
+        } else if (order.hedgeRole() == HedgeRole.NONE) {
+            if (isEntry(order) && (position.hedgesFills() ? !isFirst : position.targetLots() != 0)) {
+                evidence.fail(Checker.HEDGED, owner + " enters with an order whose fills nothing hedges");
+            }
         } else if (order.hedgeRole() == HedgeRole.HEDGE) {
             if (grows && order.side().sign() * outsideLots(owner, step) < -evidence.toleratedLots(position)) {
                 evidence.fail(Checker.BOUNDED, owner + " buys back what was reduced from outside");
@@ -99,7 +105,23 @@ final class RestraintWatch {
                 : evidence.pnl().change(owner) / evidence.market(owner).unitsPerLot();
     }
 
+    private boolean isEntry(SyntheticOrder order) {
+        return !order.role().reduces()
+                && !order.role().isExit()
+                && !order.terms().isReduceOnly()
+                && order.goal() != SyntheticOrder.Goal.CANCEL
+                && order.side().sign() * evidence.lots(Owner.of(order)) >= 0;
+    }
+
     void review(EngineState state) {
+        for (SyntheticOrder order : Owner.openOrders(state)) {
+            if (isEntry(order)
+                    && !order.terms().isImmediate()
+                    && Stream.of(state.scopes().of(order.shard(), order.strategyId()))
+                            .anyMatch(each -> each.state() == TradingState.HALTED)) {
+                evidence.fail(Checker.HALT, "entry " + order.orderId() + " of " + Owner.of(order) + " stays in a halt");
+            }
+        }
         oneSidedSinceNs.forEach((position, sinceNs) -> {
             final Owner first = Owner.of(position, position.first());
             if (state.clock().nowNs() - sinceNs > position.get(HedgeSetting.GIVE_UP_NS) + ALERT_NS

@@ -91,7 +91,10 @@ public record Action(long atMs, Kind kind, int shardId, int seed) {
         HISTORY(0),
         UNCHECKED_COMMAND(0),
         MONITORING(0),
-        MARGIN_CALL(0);
+        MARGIN_CALL(0),
+        BUDGET(0),
+        UNLISTED_CHANGE(0),
+        OTHER_LEGS(0);
 
         private final int weight;
 

@@ -94,6 +94,10 @@ final class ExchangeFaults {
                         isOn -> setClosed(world.venue(market).listing(market), isOn));
             case MARGIN_WITHDRAWAL -> withdraw(market, random.nextInt(50, 100));
             case MARGIN_CALL -> withdraw(largestHedgedDerivative().orElse(market), random.nextInt(97, 101));
+            case UNLISTED_CHANGE -> {
+                world.troubles().begin(exchange).run();
+                yield takeOut(market, Math.min(7, world.venue(market).freeUnits(market) / RandomLimits.USDT), false);
+            }
             case TREND -> trend((random.nextBoolean() ? 1 : -1) * random.nextLong(1_000, 4_000));
             default -> throw new IllegalArgumentException(kind + " is no fault of an exchange");
         };
@@ -140,8 +144,13 @@ final class ExchangeFaults {
 
     /** The holder takes most of the free USDT out, and brings it back later. */
     private Runnable withdraw(TradedMarket market, int percent) {
+        return takeOut(market, world.venue(market).freeUnits(market) / RandomLimits.USDT * percent / 100, true);
+    }
+
+    /** @param isListed whether the exchange's history shows the change. Otherwise it is a difference from the cell's ledger */
+    private Runnable takeOut(TradedMarket market, long usdt, boolean isListed) {
         final ModelledVenue venue = world.venue(market);
-        final BigDecimal amount = BigDecimal.valueOf(venue.freeUnits(market) / RandomLimits.USDT * percent / 100);
+        final BigDecimal amount = BigDecimal.valueOf(usdt);
         final Consumer<BigDecimal> transfer = change -> {
             if (change.signum() != 0) {
                 world.troubles().onTransfer(market);
@@ -153,7 +162,7 @@ final class ExchangeFaults {
                                 venue.listing(market).market(),
                                 "USDT",
                                 change,
-                                true);
+                                isListed);
             }
         };
         transfer.accept(amount.negate());

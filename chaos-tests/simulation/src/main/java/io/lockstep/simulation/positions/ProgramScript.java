@@ -62,7 +62,10 @@ public final class ProgramScript {
             new Feature(20, 2_000, Kind.HISTORY),
             new Feature(15, 1_000, Kind.UNCHECKED_COMMAND),
             new Feature(50, 5_000, Kind.MONITORING),
-            new Feature(20, 8_000, Kind.MARGIN_CALL));
+            new Feature(20, 8_000, Kind.MARGIN_CALL),
+            new Feature(8, 3_000, Kind.BUDGET),
+            new Feature(8, 10_000, Kind.UNLISTED_CHANGE),
+            new Feature(8, 5_000, Kind.OTHER_LEGS));
 
     private ProgramScript() {}
 

@@ -5,6 +5,8 @@ import io.lockstep.codecs.log.HistorySuppliedEncoder;
 import io.lockstep.codecs.log.InstrumentDefinedEncoder;
 import io.lockstep.codecs.log.OrderFiltersSetEncoder;
 import io.lockstep.codecs.log.PositionAssignedEncoder;
+import io.lockstep.codecs.log.RiskLimitSetEncoder;
+import io.lockstep.codecs.log.Scope;
 import io.lockstep.codecs.log.ToleranceSetEncoder;
 import io.lockstep.codecs.log.TradeCloseRequestedEncoder;
 import io.lockstep.codecs.log.TradeStopSetEncoder;
@@ -17,6 +19,7 @@ import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.risk.LimitUse;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.RiskScope;
+import io.lockstep.statemachine.headline.TradingStatus;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,14 +30,14 @@ record RareInputs(World world, TradedMarket market, SplittableRandom random) {
 
     /** The feed reports stricter rules than the venue enforces, so that large orders must be split. */
     void tightenFilters() {
-        final Voice desk = world.desk();
+        final Voice feed = world.market().feed();
         final long ticks = world.market().bidTicks(market.id());
         final long maxLots = market.minLots(ticks) + market.inSteps(lotsWorth(random.nextLong(60, 600)));
-        desk.say(market.define(desk.begin(new InstrumentDefinedEncoder()))
+        feed.say(market.define(feed.begin(new InstrumentDefinedEncoder()))
                 .maxNotionalUnits(oneOf(0, market.valueUnits(ticks, 2 * maxLots)))
                 .bandUpPpm(oneOf(0, 150_000))
                 .bandDownPpm(oneOf(0, 150_000)));
-        desk.say(desk.begin(new OrderFiltersSetEncoder())
+        feed.say(feed.begin(new OrderFiltersSetEncoder())
                 .instrumentId(market.id())
                 .minPriceTicks(oneOf(0, ticks / 2))
                 .maxPriceTicks(oneOf(0, 2 * ticks))
@@ -75,7 +78,7 @@ record RareInputs(World world, TradedMarket market, SplittableRandom random) {
         final long stopTicks = oneOf(-1, 0, ticks * 99 / 100, ticks * 101 / 100);
         final long lots = oneOf(-1, 0, 1, market.inSteps(lotsWorth(30)), lotsWorth(100_000));
         desk.say(
-                switch (random.nextInt(5)) {
+                switch (random.nextInt(6)) {
                     case 0 ->
                         desk.begin(new TradeStopSetEncoder())
                                 .shardId(shardId())
@@ -100,6 +103,13 @@ record RareInputs(World world, TradedMarket market, SplittableRandom random) {
                                 .toleranceUnits(oneOf(-1, 0, 10, Long.MAX_VALUE))
                                 .asset("USDT")
                                 .reason(random.nextBoolean() ? "simulated" : "");
+                    case 4 ->
+                        desk.begin(new RiskLimitSetEncoder())
+                                .scopeKind(Scope.get((short) random.nextInt(4)))
+                                .scopeId(shardId())
+                                .limitKind(io.lockstep.codecs.log.RiskLimit.valueOf(
+                                        RiskLimit.values()[random.nextInt(RiskLimit.values().length)].name()))
+                                .value(oneOf(-2, Long.MAX_VALUE));
                     default -> // without a reason, because a valid one would part the ledger from the venue's
                         desk.begin(new CorrectionRequestedEncoder())
                                 .accountId((int) oneOf(market.accountId(), 0, UNKNOWN_ID))
@@ -112,7 +122,8 @@ record RareInputs(World world, TradedMarket market, SplittableRandom random) {
     }
 
     /** Monitoring reads one member's state. If that changed anything, the members would disagree. */
-    void readLimitUse() {
+    void readStatus() {
+        TradingStatus.of(world.engine());
         final LimitUse use = new LimitUse(world.engine());
         final Slots<RiskScope> scopes = world.engine().scopes().all();
         IntStream.range(0, scopes.end())

@@ -36,6 +36,7 @@ public final class Users {
     private final RandomSignals hook;
     private final OutsideAccess outside;
     private final ExchangeFaults exchanges;
+    private final RandomBudgets budgets;
     private final @Nullable Programs programs;
     private @Nullable Runnable killFileEnd;
     private boolean isRestoreDue;
@@ -61,6 +62,7 @@ public final class Users {
         bot = new RandomBot(world);
         hook = new RandomSignals(world);
         outside = new OutsideAccess(world);
+        budgets = new RandomBudgets(world);
         exchanges = new ExchangeFaults(world, observer);
         programs = world.settings().rules().hasPrograms() ? new Programs(world, busyShard) : null;
     }
@@ -99,6 +101,7 @@ public final class Users {
 
     void pollClients() {
         bot.poll();
+        budgets.poll();
         if (programs != null) {
             programs.poll();
         }
@@ -247,7 +250,9 @@ public final class Users {
             case FILTERS -> run("the feed reports new filters of shard " + market.id(), rare::tightenFilters);
             case HISTORY -> run("a portfolio gets earlier bars of shard " + market.id(), rare::supplyHistory);
             case UNCHECKED_COMMAND -> run("an unchecked command for shard " + market.id(), rare::sendUncheckedCommand);
-            case MONITORING -> rare.readLimitUse();
+            case BUDGET -> run("the firm grants a budget for " + market.coin(), () -> budgets.grant(market, random));
+            case OTHER_LEGS -> observer.onAction(programs().changeLegs(random));
+            case MONITORING -> rare.readStatus();
             default -> exchanges.strike(action.kind(), market, random);
         }
     }

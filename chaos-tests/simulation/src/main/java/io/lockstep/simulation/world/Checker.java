@@ -69,7 +69,7 @@ public enum Checker {
     TARGETED,
     /** Each owner's PnL equals its fills, fees and funding. */
     ACCOUNTED,
-    /** A loss limit halts its scope if, and only if, that loss has happened. */
+    /** A loss limit halts its scope if, and only if, that loss has happened. No entry exceeds a limit on positions or exposure. */
     LIMITED,
     /** A strategy whose headline is "can trade" can enter, at the leverage that it has requested. */
     ENTERED,

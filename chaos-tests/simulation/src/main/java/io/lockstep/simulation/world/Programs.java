@@ -30,9 +30,9 @@ public final class Programs {
     private final Voice desk;
     private final int[] styles = new int[END];
     private final BotProgram bot;
-    private final List<TradedMarket> tickLegs;
     private final List<TradedMarket> pairLegs;
     private final String pairKind;
+    private List<TradedMarket> tickLegs;
 
     public Programs(World world, int busyShard) {
         this.world = world;
@@ -141,6 +141,14 @@ public final class Programs {
             define(id, kept);
         }
         return "owner-" + id + " is defined again" + (drops ? ", and drops shard " + shardId : "");
+    }
+
+    /** A new version of the tick program gets other legs, whatever it holds on its former ones. Returns a description. */
+    public String changeLegs(SplittableRandom random) {
+        tickLegs = legs(tickLegs.getFirst().id(), random);
+        define(TICK, allShards());
+        desk.say(desk.begin(new StrategyCommandEncoder()).strategyId(TICK).action(StrategyAction.START));
+        return "owner-" + TICK + " is defined on other legs";
     }
 
     private List<Integer> allShards() {

@@ -61,6 +61,11 @@ public final class SeededMarket {
         hasFeeCoin = settings.rules().hasFeeCoin();
     }
 
+    /** The engine accepts an instrument's rules only from a feed. */
+    public Voice feed() {
+        return log;
+    }
+
     /** The first quotes. */
     void open() {
         for (int id = 0; id < markets.size(); id++) {

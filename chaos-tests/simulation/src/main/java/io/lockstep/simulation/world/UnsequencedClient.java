@@ -12,7 +12,12 @@ public final class UnsequencedClient implements Voice, ClusterLink.Listener {
     private final ModelledSession session;
 
     public UnsequencedClient(ModelledCluster cluster) {
-        session = cluster.newSession(Node.OPERATOR, "OPERATOR:bot");
+        this(cluster, "OPERATOR:bot");
+    }
+
+    /** @param principal a role and a name */
+    public UnsequencedClient(ModelledCluster cluster, String principal) {
+        session = cluster.newSession(Node.OPERATOR, principal);
     }
 
     public void poll() {

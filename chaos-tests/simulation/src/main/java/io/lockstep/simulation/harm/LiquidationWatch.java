@@ -1,0 +1,71 @@
+package io.lockstep.simulation.harm;
+
+import io.lockstep.simulation.world.Checker;
+import io.lockstep.simulation.world.ModelledVenue;
+import io.lockstep.simulation.world.TradedMarket;
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.risk.Margins;
+import io.lockstep.venue.exchange.account.Holding;
+import io.lockstep.venue.exchange.account.PaperAccount;
+import java.util.Set;
+
+/** The liquidation price that the cell reports is the venue's, unless a fault or an unreported transfer hides a change of the account. */
+record LiquidationWatch(Evidence evidence, Deadlines deadlines, Causes causes) {
+    /** 10 USDT. A small difference of the wallet moves the liquidation price of a small position far. */
+    private static final long TOLERATED_UNITS = 1_000_000_000;
+
+    void review(EngineState state) {
+        final Margins margins = new Margins(state);
+        for (TradedMarket market : evidence.markets().all()) {
+            final Shard shard = state.shards().get(market.id());
+            final Owner owner = new Owner(market.id(), SyntheticOrder.NO_STRATEGY);
+            if (market.isSpot()
+                    || evidence.world().market().isHedged()
+                    || shard.position().lots() == 0
+                    || !margins.isKnown(shard)
+                    || causes.isTroubled(owner)
+                    || Causes.isRestricted(owner, state)
+                    || Math.abs(shard.accounts().walletUnits() - walletUnits(market)) > TOLERATED_UNITS) {
+                continue;
+            }
+            final long ticks = evidence.ticks(owner);
+            final long venueTicks = venueTicks(market);
+            final long errorTicks = Math.abs(margins.liquidationTicks(shard) - venueTicks);
+            if (venueTicks > 0
+                    && venueTicks < 2 * ticks
+                    && errorTicks > ticks / 100 + Math.abs(ticks - venueTicks) / 10
+                    && market.valueUnits(
+                                    Math.min(errorTicks, ticks),
+                                    Math.abs(shard.position().lots()))
+                            > TOLERATED_UNITS) {
+                deadlines.report(
+                        new Deadlines.Harm(
+                                Checker.GUARDED,
+                                owner,
+                                "is shown a wrong liquidation price",
+                                shard.position().lots()),
+                        0,
+                        Set.of(),
+                        state);
+            }
+        }
+    }
+
+    private long walletUnits(TradedMarket market) {
+        final ModelledVenue venue = evidence.world().venue(market);
+        return venue.exchange().margins().margin(venue.account(market), "USDT").walletUnits();
+    }
+
+    private long venueTicks(TradedMarket market) {
+        final ModelledVenue venue = evidence.world().venue(market);
+        final PaperAccount account = venue.account(market);
+        final Holding holding = account.holding(venue.listing(market));
+        return holding.positionLots() == 0
+                ? 0
+                : venue.exchange()
+                        .margins()
+                        .liquidationTicks(account, holding.held().getFirst());
+    }
+}
