@@ -107,6 +107,7 @@
     <log4j.version>2.25.4</log4j.version>
     <lucene.version>10.5.0</lucene.version>
     <opensearch.version>3.8.0</opensearch.version>
+    <jacoco.version>0.8.15</jacoco.version>
     <pitest.version>1.30.2</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
 
@@ -384,7 +385,7 @@
         <version>3.11.0</version>
         <configuration>
           <java>
-            <includes><include>src/main/java/**/*.java</include><include>src/test/java/**/*.java</include><include>src/mutation/*.java</include></includes>
+            <includes><include>src/main/java/**/*.java</include><include>src/test/java/**/*.java</include><include>src/mutation/*.java</include><include>src/strength/*.java</include></includes>
             <palantirJavaFormat><version>${palantir.version}</version></palantirJavaFormat>
             <removeUnusedImports/>
           </java>

@@ -40,4 +40,15 @@
       <plugin><artifactId>maven-dependency-plugin</artifactId></plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- JaCoCo and PIT, for ops/launcher/mutation.sh and the program in src/strength. -->
+      <id>strength</id>
+      <dependencies>
+        <dependency><groupId>org.pitest</groupId><artifactId>pitest</artifactId><version>${pitest.version}</version><scope>test</scope></dependency>
+        <dependency><groupId>org.jacoco</groupId><artifactId>org.jacoco.core</artifactId><version>${jacoco.version}</version><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# ./lockstep test --long mutation. Sourced by test.sh.
+# ./lockstep test --long mutation, and --long strength. Sourced by test.sh.
 # shellcheck disable=SC2154
 
 test_mutants() {
@@ -29,4 +29,27 @@ run_pit() (
         --reportDir "$output" --outputFormats HTML,XML --verbosity NO_SPINNER || return
     ! grep -E "status=.(RUN_ERROR|NON_VIABLE)" "$output/mutations.xml" ||
         { echo "lockstep: PIT could not run the mutants above, but has counted them as killed" >&2 && return 1; }
+)
+
+test_strength() {
+    run_maven -q -P strength -pl chaos-tests/simulation -am compile dependency:build-classpath \
+        -Dmdep.outputFile=target/strength-class-path.txt -Dmdep.regenerateFile=true && measure_strength
+}
+
+measure_strength() (
+    cd "$home/chaos-tests/simulation" || return
+    local each class_path properties=() main=io.lockstep.simulation.StrengthMain output=target/strength
+    for each in ${options[@]+"${options[@]}"}; do
+        [[ $each != -Dstrength.* ]] || properties+=("$each")
+    done
+    class_path=$output/classes:target/classes:$(cat target/strength-class-path.txt)
+    rm -rf "$output"
+    "$jdk/bin/javac" -proc:none -cp "$class_path" -d "$output/classes" src/strength/*.java || return
+    printf 'Premain-Class: %s\nCan-Redefine-Classes: true\n' "$main" >"$output/manifest"
+    "$jdk/bin/jar" --create --file "$output/agent.jar" --manifest "$output/manifest" || return
+    echo "The missed branches and each mutant's verdict are written to chaos-tests/simulation/$output"
+    "$jdk/bin/java" "-javaagent:$output/agent.jar" "${access[@]}" -Xmx3g -Xmn400m -Dlockstep.log=OFF \
+        -XX:FreqInlineSize=120 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9 \
+        -cp "$class_path" ${properties[@]+"${properties[@]}"} "$main" \
+        "$home/state-machine/target/classes" "$home/state-machine/src/main/java" "$output"
 )

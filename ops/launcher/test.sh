@@ -10,7 +10,7 @@
 . "$home/ops/launcher/test-selected.sh"
 
 list_class_paths=(dependency:build-classpath -Dmdep.outputFile=target/test-class-path.txt -Dmdep.regenerateFile=true)
-long_parts=(components cells demos members recovery simulation mutation benchmarks speed python bots drills wheels package machines month upgrade chaos-{1..4})
+long_parts=(components cells demos members recovery simulation mutation strength benchmarks speed python bots drills wheels package machines month upgrade chaos-{1..4})
 
 # The slow tests of the default run. They must need nothing but the JDK.
 default_slow_tests=(
@@ -202,6 +202,7 @@ run_long_part() {
         machines) run_long_classes io/lockstep/chaostests/reference ;;
         simulation | benchmarks) run_long_classes "io/lockstep/$1" ;;
         mutation) test_mutants ;;
+        strength) test_strength ;;
         speed) "$home/lockstep" bench engine --against last-release ;;
         python) build && "$home/gateway-ingress/python/check" pytest -m 'long and not package' --ignore tests/demo_cell ;;
         bots) build && "$home/gateway-ingress/python/check" pytest -m long tests/demo_cell ;;

@@ -1,5 +1,6 @@
 package io.lockstep.simulation;
 
+import io.lockstep.simulation.world.AgreedLog;
 import io.lockstep.simulation.world.Checker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -50,15 +51,25 @@ final class Campaign {
         return run(trace, EnumSet.allOf(Checker.class), story);
     }
 
-    /** One world, in a directory of its own that is gone afterwards; in memory where the machine has such a place. */
     static Outcome run(Trace trace, Set<Checker> checkers, @Nullable Story story) {
+        return run(trace, checkers, story, _ -> {});
+    }
+
+    static Outcome runWithLog(Trace trace, Consumer<AgreedLog> log) {
+        return run(trace, EnumSet.allOf(Checker.class), null, log);
+    }
+
+    /** One world, in a directory of its own that is gone afterwards; in memory where the machine has such a place. */
+    private static Outcome run(Trace trace, Set<Checker> checkers, @Nullable Story story, Consumer<AgreedLog> log) {
         try {
             final Path memory = Path.of("/dev/shm");
             final Path directory = Files.isWritable(memory)
                     ? Files.createTempDirectory(memory, "lockstep-simulate-")
                     : Files.createTempDirectory("lockstep-simulate-");
             try {
-                return new Simulation(trace.seed(), trace.knobs(), directory, checkers, story).run();
+                final Simulation simulation = new Simulation(trace.seed(), trace.knobs(), directory, checkers, story);
+                log.accept(simulation.log());
+                return simulation.run();
             } finally {
                 delete(directory);
             }
