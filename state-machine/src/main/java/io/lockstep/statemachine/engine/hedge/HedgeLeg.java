@@ -176,6 +176,11 @@ public final class HedgeLeg {
         return side == Side.BUY ? shard.book().askTicks() : shard.book().bidTicks();
     }
 
+    /** Part of the released API of tick strategies. */
+    public long failures() {
+        return failures;
+    }
+
     /** Whether two orders in a row have failed, and the next one is about to be sent or is in flight. Only reports use it. */
     public boolean isFailing(long nowNs) {
         return failures > 1
