@@ -95,7 +95,7 @@ public final class Basis {
         final long oldestNs = Math.min(leg(first).pricedNs(), leg(second).pricedNs());
         final long newestNs = Math.max(leg(first).pricedNs(), leg(second).pricedNs());
         if (!isKnown()) {
-            confirm(leg(first).ownTicks(), leg(second).ownTicks());
+            confirm(leg(first).startingTicks(leg(second)), leg(second).startingTicks(leg(first)));
             sample();
         } else if (oldestNs - sampledNs >= SAMPLE_INTERVAL_NS && newestNs - oldestNs <= LegPrice.SILENT_AFTER_NS) {
             final long firstLow = Math.min(sampledFirstTicks, leg(first).ownTicks());

@@ -74,6 +74,17 @@ public final class LegPrice {
         return usesMark() ? book.markTicks() : book.twiceMidTicks() / 2;
     }
 
+    /**
+     * Its price for a new basis, which no second sample has confirmed. Where other bases already connect the two instruments, those apply.
+     * Otherwise it is the mid price, because a mark price follows a jump a second later.
+     */
+    long startingTicks(LegPrice partner) {
+        if (leader() == partner.leader()) {
+            return ticksAtBasis();
+        }
+        return lacksQuotes() || book.twiceMidTicks() <= 0 ? ticks() : book.twiceMidTicks() / 2;
+    }
+
     /** The time of {@link #ownTicks}; 0 without a price. */
     long pricedNs() {
         return usesMark() ? book.markedNs() : book.twiceMidTicks() > 0 ? quotedNs : 0;
