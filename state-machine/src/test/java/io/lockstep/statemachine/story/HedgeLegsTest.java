@@ -71,10 +71,15 @@ final class HedgeLegsTest {
         assertThat(warnings()).isEmpty();
     }
 
-    @Test
-    void shouldCloseTheFirstLegsRestAfterAForcedExit() {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "HEDGE_TARGET 2 -5 key=0, HEDGE_SETTING 2 1@1 key=0",
+                "HEDGE_FILLS 2 key=0, SELL_LIMIT 2 5@101 key=1"
+            })
+    void shouldCloseTheFirstLegsRestAfterAForcedExit(String request) {
         run("three-markets; instrument 2 BINANCE_USDM BTCUSDT minNotional=250; portfolio 1 bot: 2 0; claim 1; start 1");
-        run("decide 1 seq=1 at=1000000 | HEDGE_TARGET 2 -5 key=0, HEDGE_SETTING 2 1@1 key=0");
+        run("decide 1 seq=1 at=1000000 | " + request);
         run(
                 "fill 1/EA-1 1@101 trade=1 SELL shard=2; portfolio 2 scripted 2; fill 900/EA-1 8@100 trade=2 shard=2 owner=2");
         run("exit 1 FORCE; report 1/EA-1 CANCELLED shard=2; time +500ms; restart");

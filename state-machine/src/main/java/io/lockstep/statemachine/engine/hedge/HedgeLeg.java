@@ -191,6 +191,12 @@ public final class HedgeLeg {
         return rejection;
     }
 
+    void clearNextExits() {
+        for (int i = 0; i < nextExits.length; i++) {
+            nextExits[i] = 0;
+        }
+    }
+
     void clearFailures() {
         rejection = RejectReason.NONE;
         failures = 0;

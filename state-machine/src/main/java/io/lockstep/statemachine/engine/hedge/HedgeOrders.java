@@ -61,6 +61,12 @@ final class HedgeOrders {
         final Proposal proposal = previews.submit(position.ownerId(), SyntheticOrder.NONE, shard, side, lots)
                 .market();
         final RejectReason reason = desk.preview(describe(proposal, leg, role));
+        if (reason == RejectReason.REDUCE_ONLY
+                && position.hasPhase()
+                && shard.instrument().kind().isSpot()
+                && lots > leg.freeLots(side)) {
+            return RejectReason.BALANCE; // the coins that it would sell are not its own
+        }
         return reason == RejectReason.NONE && shard.leverageRequest().isPending() && lots > leg.freeLots(side)
                 ? RejectReason.LEVERAGE_PENDING
                 : reason;
@@ -165,12 +171,26 @@ final class HedgeOrders {
     /** Trades at once: within the slippage, or at market. Returns whether the order was accepted. */
     boolean take(HedgedPosition position, HedgeLeg leg, HedgeRole role, Side side, long lots, boolean isAtMarket) {
         final Proposal proposal = begin(position, leg, role, side, lots);
-        if (isAtMarket || leg.failures > 1) {
+        if (isAtMarket || leg.failures > 1 || mustDisplace(position, leg, side, lots)) {
             proposal.market();
         } else {
             proposal.limit(limitTicks(leg, side, slippagePpm(position, leg))).timeInForce(TimeInForce.IOC);
         }
         return send(position, leg, proposal);
+    }
+
+    /** Whether the owner's resting orders, such as a take-profit, leave no room for a reduction. Only a market order displaces them. */
+    static boolean mustDisplace(HedgedPosition position, HedgeLeg leg, Side side, long lots) {
+        long roomLots = leg.freeLots(side);
+        if (!position.hasPhase() || lots > roomLots) {
+            return false;
+        }
+        for (SyntheticOrder order = leg.firstOrder(); order != null; order = leg.nextOrder(order)) {
+            if (order.side() == side && !order.terms().isImmediate() && !order.isBackstop()) {
+                roomLots -= order.attempt().liveLots();
+            }
+        }
+        return lots > roomLots;
     }
 
     /** The price collar would reject a limit beyond it. It is measured from the mid price, so half of it is left for the spread. */

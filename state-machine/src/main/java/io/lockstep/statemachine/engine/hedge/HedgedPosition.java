@@ -202,6 +202,10 @@ public final class HedgedPosition {
     /** The owner trades the first leg with its own orders, and the engine hedges each fill. */
     public void requestFillHedging() {
         if (!hedgesFills) {
+            if (hasNextTarget()) { // a reversal that is called off loses its exits
+                first.clearNextExits();
+                second.clearNextExits();
+            }
             hedgesFills = true;
             retarget(0);
             markChanged();

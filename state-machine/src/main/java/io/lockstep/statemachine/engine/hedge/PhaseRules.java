@@ -82,6 +82,8 @@ final class PhaseRules implements HedgeRules {
         if (position.urgency == Urgency.EXIT || (slot != null && slot.state() == StrategyState.EXITING)) {
             position.retarget(0);
         }
+        // Without this, a rest that becomes tradable would count as a new fill of the strategy, and stay open.
+        position.hedgesFills &= slot != null && !slot.isStopped() && slot.state() != StrategyState.EXITING;
         position.urgency = Urgency.TARGET;
         position.mustReduce = false;
         position.first().closesAlone = false;

@@ -98,8 +98,9 @@ final class Slicer {
         final long units = isNew ? nextSlice(position, leftUnits, minUnits) : restUnits;
         // An increase is not split at the maximum order, which would defeat that limit.
         final long lots = grows ? first.lotsOf(units) : HedgeOrders.partLots(first, side, first.lotsOf(units));
-        final boolean rests =
-                mayRest(position, isNew ? clock.nowNs() : position.sliceNs) && first.unitsOf(lots) >= first.minUnits();
+        final boolean rests = mayRest(position, isNew ? clock.nowNs() : position.sliceNs)
+                && first.unitsOf(lots) >= first.minUnits()
+                && !HedgeOrders.mustDisplace(position, first, side, lots);
         final HedgeRules rules = policies.current();
         if (!orders.passes(position, first, rules.checkSlice(position, side, lots, rests))
                 || !orders.canHedge(rules, position, side, first.unitsOf(lots), lots)) {

@@ -281,9 +281,10 @@ public final class RiskEngine {
         if ((isUnowned || mayLackFills) && !checks.flag(Check.OWNERS_KNOWN, isManualOrClosing(mayLackFills))) {
             return isUnowned ? RejectReason.UNOWNED_POSITION : RejectReason.SHARD_IN_DOUBT;
         }
-        return checks.show(Check.IN_DOUBT, shard.inDoubt(), 0, reduces || shard.inDoubt() == 0)
-                ? budgetChecks.checkAttempt(order)
-                : RejectReason.SHARD_IN_DOUBT;
+        if (!checks.show(Check.IN_DOUBT, shard.inDoubt(), 0, reduces || shard.inDoubt() == 0)) {
+            return RejectReason.SHARD_IN_DOUBT;
+        }
+        return restoresBalance() ? RejectReason.NONE : budgetChecks.checkAttempt(order);
     }
 
     /** A strategy's entry is no reduction just because it offsets another owner. */
@@ -365,6 +366,11 @@ public final class RiskEngine {
         return closes && !order.isOffsetExit() && !instrument.kind().isSpot() && levels.has(Behaviour.CLOSING_ORDERS);
     }
 
+    /** Its slice was admitted together with it, so no limit on exposure applies again. */
+    private boolean restoresBalance() {
+        return order.hedgeRole() == HedgeRole.HEDGE && levels.has(Behaviour.HEDGED_TRADES);
+    }
+
     /** Whether it would take an order of ours on the other side of the book; a post-only order takes none, and a slice displaces it. */
     private boolean crossesNoOwnOrder() {
         if (order.terms().isPostOnly() || order.hedgeRole() == HedgeRole.SLICE) {
@@ -395,13 +401,13 @@ public final class RiskEngine {
         final long bookableLots = levels.has(Behaviour.LARGE_BALANCES)
                 ? Long.MAX_VALUE / shard.instrument().unitsPerLot()
                 : Long.MAX_VALUE;
-        order.restoresBalance = order.hedgeRole() == HedgeRole.HEDGE && levels.has(Behaviour.HEDGED_TRADES);
+        order.restoresBalance = restoresBalance();
         final long most =
                 order.restoresBalance ? bookableLots : Math.min(shard.limit(RiskLimit.MAX_POSITION_LOTS), bookableLots);
         if (!checks.show(Check.POSITION, reached, most, reached != Money.OVERFLOW && reached <= most)) {
             return RejectReason.POSITION_LIMIT;
         }
         final RejectReason reason = scopeChecks.check(order);
-        return reason == RejectReason.NONE ? budgetChecks.checkExposure(order) : reason;
+        return reason == RejectReason.NONE && !order.restoresBalance ? budgetChecks.checkExposure(order) : reason;
     }
 }
