@@ -2,6 +2,7 @@ package io.lockstep.simulation.harm;
 
 import io.lockstep.codecs.outbox.AttemptChangedDecoder;
 import io.lockstep.codecs.outbox.OrderState;
+import io.lockstep.codecs.outbox.ProposalRejectedDecoder;
 import io.lockstep.codecs.outbox.StateCause;
 import io.lockstep.codecs.outbox.TradingStateChangedDecoder;
 import io.lockstep.simulation.world.Checker;
@@ -31,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 final class Causes {
     /** Covers the longest delay of a retry. */
     private static final long FAILURE_MEMORY_NS = 12 * VirtualTime.SECOND;
+
+    /** A portfolio repeats a close that the engine has rejected within this time. */
+    private static final long REJECTION_MEMORY_NS = 65 * VirtualTime.SECOND;
 
     /** A hedged position's retries are up to this many times its setting apart. */
     private static final long MAX_RETRY_FACTOR = 16;
@@ -74,6 +78,9 @@ final class Causes {
     /** By shard, when an order was last rejected, not sent, or ended by the venue. */
     private final Map<Integer, Long> failedNs = new HashMap<>();
 
+    /** When the engine last rejected an order. */
+    private final Map<Owner, Long> rejectedNs = new HashMap<>();
+
     private final Set<Integer> troubledShards = new HashSet<>();
     private Map<Long, Long> unansweredSinceNs = new HashMap<>();
 
@@ -97,6 +104,9 @@ final class Causes {
                 failedNs.put(attempt.shardId(), evidence.nowNs());
             }
         });
+        step.onOutputs(
+                new ProposalRejectedDecoder(),
+                each -> rejectedNs.put(new Owner(each.shardId(), each.strategyId()), evidence.nowNs()));
         evidence.markets().all().stream()
                 .map(TradedMarket::id)
                 .filter(evidence.world().troubles()::affects)
@@ -149,7 +159,8 @@ final class Causes {
             case "LEVERAGE_PENDING" -> isTroubled(owner) || awaitsSameRequest(owner.shard(state));
             case "STALE_VALUATION" -> evidence.world().troubles().affectsAny();
             case "NO_FILL" -> owner.trade(state).stream().anyMatch(this::ordersFail);
-            case "REFUSED" -> ordersFail(owner);
+            case "REFUSED" ->
+                ordersFail(owner) || evidence.nowNs() - rejectedNs.getOrDefault(owner, 0L) < REJECTION_MEMORY_NS;
             case "ORDERS_FAIL" -> ordersFail(owner) || awaitsRetry(owner, state);
             case "FAILED_HEDGES", "HEDGE_PAUSED" ->
                 owner.trade(state).stream()

@@ -187,8 +187,9 @@ final class CompletionWatch {
                                 HedgeSetting.COOLDOWN_NS)
                         .mapToLong(hedge::get)
                         .sum();
-        final long progress =
-                owner.trade(state).stream().mapToLong(evidence::lots).reduce(0, (hash, lots) -> 31 * hash + lots);
+        final long progress = owner.trade(state).stream()
+                .mapToLong(evidence::lots)
+                .reduce(hedge == null ? 0 : hedge.targetLots(), (hash, lots) -> 31 * hash + lots);
         deadlines.report(new Deadlines.Harm(checker, owner, what, progress), allowedNs, excuses, state);
     }
 }

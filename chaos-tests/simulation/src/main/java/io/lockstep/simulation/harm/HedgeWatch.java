@@ -26,6 +26,7 @@ import io.lockstep.venue.exchange.account.Position;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -60,6 +61,9 @@ final class HedgeWatch {
 
     /** Those whose legs an operator or the owner has asked to close one by one. */
     private final Set<Integer> closedByRequest = new HashSet<>();
+
+    /** The phase and obstacle that the world's story has last shown. */
+    private final Map<Owner, List<?>> notedStatus = new HashMap<>();
 
     HedgeWatch(Evidence evidence, Deadlines deadlines, Causes causes, Disturbances disturbances) {
         this.causes = causes;
@@ -139,6 +143,10 @@ final class HedgeWatch {
                         state);
             }
             first.trade(state).forEach(leg -> review(position, leg, state));
+            final List<?> status = List.of(position.phase(), position.obstacle());
+            if (!status.equals(notedStatus.put(first, status))) {
+                evidence.observer().onNote("the hedged position of " + first + " is " + status);
+            }
         }
     }
 

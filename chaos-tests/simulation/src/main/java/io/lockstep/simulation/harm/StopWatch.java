@@ -172,7 +172,11 @@ final class StopWatch {
     private void checkTrigger(Owner owner, Step step) {
         final PortfolioLeg leg = owner.shard(step.state()).owners().find(owner.strategyId());
         if (leg == null || leg.target().closeOut() != Target.CloseOut.EXIT_TRIGGERED) {
-            closing.remove(owner);
+            if (leg != null && leg.target().isPending() && leg.target().value() * evidence.lots(owner) < 0) {
+                closing.add(owner); // its own reversal is closing it already
+            } else {
+                closing.remove(owner);
+            }
         } else if (closing.add(owner)
                 && step.isChecked()
                 && evidence.side(owner) != 0
