@@ -135,12 +135,13 @@ final class LossWatch {
         }
     }
 
-    private static boolean hasSilentLeg(EngineState state) {
+    private boolean hasSilentLeg(EngineState state) {
         return HedgeFigures.positions(state).stream()
                 .filter(each -> !each.isFlat())
                 .flatMap(each -> Stream.of(each.first(), each.second()))
-                .anyMatch(leg ->
-                        Protection.hasStalePrices(leg.shard(), state.clock().nowNs()));
+                .anyMatch(leg -> Protection.hasStalePrices(
+                                leg.shard(), state.clock().nowNs())
+                        || evidence.world().market().isSilent(leg.shard().shardId()));
     }
 
     private Range pnl(RiskScope scope, EngineState state) {

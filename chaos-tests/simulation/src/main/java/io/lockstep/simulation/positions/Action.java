@@ -94,7 +94,11 @@ public record Action(long atMs, Kind kind, int shardId, int seed) {
         MARGIN_CALL(0),
         BUDGET(0),
         UNLISTED_CHANGE(0),
-        OTHER_LEGS(0);
+        OTHER_LEGS(0),
+        CLOSE_LEG(0),
+        ISOLATE_MARGIN(0),
+        LEG_LOSS_LIMIT(0),
+        DEEP_BOOKS(0);
 
         private final int weight;
 

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 final class ExchangeFaults {
     private static final long AMBUSH_NS = 3 * VirtualTime.SECOND;
     private static final long TREND_STEP_NS = VirtualTime.SECOND / 2;
+    private static final long OUTAGE_JUMP_PPM = 40_000;
 
     private record Due(long atNs, BooleanSupplier isEarly, Runnable action) {}
 
@@ -42,13 +43,29 @@ final class ExchangeFaults {
         world.market().silence(id -> silences[id] > 0);
     }
 
-    /** Half of the faults wait for a fill whose hedge is still due. */
-    void strike(Action.Kind kind, TradedMarket market, SplittableRandom random) {
+    /** Half of the faults wait for a fill whose hedge is still due. Half strike a hedged leg, and half of the outages come with a jump of all prices. */
+    void strike(Action.Kind kind, TradedMarket drawn, SplittableRandom random) {
         beginnings.add(new Due(world.time().nowNs() + random.nextInt(2) * AMBUSH_NS, this::isAnyHedgeDue, () -> {
-            final long durationNs = random.nextLong(List.of(3, 10, 25).get(random.nextInt(3)) * VirtualTime.SECOND);
+            final TradedMarket market = HedgedLegs.any(world, random)
+                    .filter(_ -> random.nextBoolean())
+                    .map(leg -> world.markets().get(leg.shardId()))
+                    .orElse(drawn);
+            final long durationNs = durationNs(kind, random);
             observer.onAction(kind + " at shard " + market.id() + " for " + durationNs / VirtualTime.MS + " ms");
             endings.add(new Due(world.time().nowNs() + durationNs, () -> false, begin(kind, market, random)));
+            if (silences[market.id()] > 0 && random.nextBoolean()) {
+                final long ppm = random.nextLong(-OUTAGE_JUMP_PPM, OUTAGE_JUMP_PPM);
+                observer.onAction("all prices jump by " + ppm + " ppm");
+                world.market().jumpAll(ppm);
+            }
         }));
+    }
+
+    /** A margin call outlasts the ten seconds in which the gateway may not have read the withdrawal. */
+    private static long durationNs(Action.Kind kind, SplittableRandom random) {
+        return kind == Action.Kind.MARGIN_CALL
+                ? random.nextLong(15, 26) * VirtualTime.SECOND
+                : random.nextLong(List.of(3, 10, 25).get(random.nextInt(3)) * VirtualTime.SECOND);
     }
 
     private boolean isAnyHedgeDue() {

@@ -103,6 +103,15 @@ record ManualOrders(World world, Console console, int shardId, SplittableRandom 
         console.send(CloseTrade.class, trade(holder()) + parts.get(random.nextInt(parts.size())) + oneIn(4, " force"));
     }
 
+    /** Two thirds of these closes meet a book that fills all but a remainder of about the minimum order. */
+    void closeLeg(int owner) {
+        final long depthLots = inSteps(Math.abs(held(owner)) - random.nextLong(1 + minLots()));
+        if (random.nextInt(3) > 0 && depthLots > 0) {
+            world.market().holdDepth(shardId, depthLots);
+        }
+        console.send(CloseTrade.class, trade(owner) + oneIn(6, " quantity=1%"));
+    }
+
     void assign() {
         final int receiver = random.nextInt(4) == 0 ? SyntheticOrder.NO_STRATEGY : Traders.any(world, random);
         console.send(
@@ -167,9 +176,12 @@ record ManualOrders(World world, Console console, int shardId, SplittableRandom 
 
     /** Sometimes just above the venue's minimum value. */
     long lots() {
-        final long minimum = traded().minNotionalUnits() / traded().valueUnits(bid(), 1) + traded().stepLots();
         final long usual = random.nextLong(50, 400);
-        return inSteps(random.nextInt(8) == 0 ? minimum : usual);
+        return inSteps(random.nextInt(8) == 0 ? minLots() : usual);
+    }
+
+    private long minLots() {
+        return traded().minNotionalUnits() / traded().valueUnits(bid(), 1) + traded().stepLots();
     }
 
     private long inSteps(long lots) {

@@ -17,6 +17,8 @@ public final class ProgramScript {
         }
     }
 
+    private static final int ISOLATED_PERCENT = 30;
+
     private static final List<Feature> FEATURES = List.of(
             new Feature(100, 1_200, Kind.DECISION),
             new Feature(40, 600, Kind.DECISION),
@@ -53,7 +55,7 @@ public final class ProgramScript {
             new Feature(15, 12_000, Kind.LIQUIDATION, Kind.DELEVERAGING),
             new Feature(15, 12_000, Kind.MARGIN_WITHDRAWAL),
             new Feature(20, 12_000, Kind.OUTAGE, Kind.MAINTENANCE, Kind.LOST_RESPONSES),
-            new Feature(20, 10_000, Kind.FEED_DOWN),
+            new Feature(30, 8_000, Kind.FEED_DOWN),
             new Feature(15, 10_000, Kind.REJECTIONS),
             new Feature(8, 20_000, Kind.SHUTDOWN, Kind.FAILOVER_AT_CANCEL),
             new Feature(8, 20_000, Kind.RESTORE),
@@ -62,10 +64,13 @@ public final class ProgramScript {
             new Feature(20, 2_000, Kind.HISTORY),
             new Feature(15, 1_000, Kind.UNCHECKED_COMMAND),
             new Feature(50, 5_000, Kind.MONITORING),
-            new Feature(20, 8_000, Kind.MARGIN_CALL),
+            new Feature(30, 8_000, Kind.MARGIN_CALL),
             new Feature(8, 3_000, Kind.BUDGET),
             new Feature(8, 10_000, Kind.UNLISTED_CHANGE),
-            new Feature(8, 5_000, Kind.OTHER_LEGS));
+            new Feature(8, 5_000, Kind.OTHER_LEGS),
+            new Feature(40, 4_000, Kind.CLOSE_LEG),
+            new Feature(30, 5_000, Kind.LEG_LOSS_LIMIT),
+            new Feature(30, 10_000, Kind.DEEP_BOOKS));
 
     private ProgramScript() {}
 
@@ -86,6 +91,11 @@ public final class ProgramScript {
                         among.get(own.nextInt(among.size())).id(),
                         own.nextInt()));
             }
+        }
+        if (random.nextInt(100) < ISOLATED_PERCENT) { // a venue changes the margin mode only without a position
+            markets.all().stream()
+                    .filter(each -> !each.isSpot())
+                    .forEach(each -> script.addFirst(new Action(0, Kind.ISOLATE_MARGIN, each.id(), random.nextInt())));
         }
         script.sort(Comparator.comparingLong(Action::atMs));
         return script;

@@ -6,7 +6,9 @@ import io.lockstep.commands.HaltEntries;
 import io.lockstep.commands.SetLeverage;
 import io.lockstep.commands.SetLimit;
 import io.lockstep.commands.SetTradingState;
+import io.lockstep.simulation.harm.Owner;
 import io.lockstep.simulation.world.World;
+import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.TradingState;
@@ -73,6 +75,21 @@ record RiskCommands(World world, Console console, int shardId, SplittableRandom 
                         + (2 << random.nextInt(6)) + scope);
     }
 
+    /** Limits the loss of the leg's owner to between 0.3% and 1.5% of the leg's value, which covers its fees. */
+    void legLossLimit(Owner leg) {
+        final Shard shard = world.engine().shards().get(leg.shardId());
+        final long lots = Math.abs(shard.owners().units(leg.strategyId()))
+                / shard.instrument().unitsPerLot();
+        final long units =
+                world.markets().get(leg.shardId()).valueUnits(world.market().bidTicks(leg.shardId()), lots);
+        console.send(
+                SetLimit.class,
+                "limit=" + (random.nextBoolean() ? "DAILY_LOSS_UNITS" : "DRAWDOWN_UNITS") + " value="
+                        + BigDecimal.valueOf(1 + units / 1_000 * random.nextInt(3, 16), 8)
+                                .toPlainString()
+                        + " strategy=" + leg.strategyId());
+    }
+
     /** So low that the next fees or gap breach it. */
     void lossLimit() {
         final String scope = scope();
@@ -104,6 +121,11 @@ record RiskCommands(World world, Console console, int shardId, SplittableRandom 
                 SetLeverage.class,
                 "shard=" + shardId
                         + (random.nextInt(4) == 0 ? " release" : " mode=CROSS leverage=" + random.nextInt(11, 20)));
+    }
+
+    /** The liquidation price is then 8% to 25% from the entry, however small the position. */
+    void isolate() {
+        console.send(SetLeverage.class, "shard=" + shardId + " mode=ISOLATED leverage=" + random.nextInt(4, 13));
     }
 
     /** Resumes the selected scopes that are restricted, and returns whether there were none. */

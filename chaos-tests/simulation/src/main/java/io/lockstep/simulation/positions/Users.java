@@ -252,6 +252,13 @@ public final class Users {
             case UNCHECKED_COMMAND -> run("an unchecked command for shard " + market.id(), rare::sendUncheckedCommand);
             case BUDGET -> run("the firm grants a budget for " + market.coin(), () -> budgets.grant(market, random));
             case OTHER_LEGS -> observer.onAction(programs().changeLegs(random));
+            case CLOSE_LEG ->
+                HedgedLegs.any(world, random)
+                        .ifPresent(leg ->
+                                new ManualOrders(world, console, leg.shardId(), random).closeLeg(leg.strategyId()));
+            case ISOLATE_MARGIN -> risk.isolate();
+            case LEG_LOSS_LIMIT -> HedgedLegs.any(world, random).ifPresent(risk::legLossLimit);
+            case DEEP_BOOKS -> run("the books are deep", world.market()::deepen);
             case MONITORING -> rare.readStatus();
             default -> exchanges.strike(action.kind(), market, random);
         }

@@ -21,6 +21,11 @@ public final class HedgeSettings {
                 settings.put(setting, values[random.nextInt(values.length)]);
             }
         }
+        if (random.nextInt(5) == 0) { // an owner of a large position trades slowly, and leaves early
+            settings.put(HedgeSetting.SLICES, random.nextLong(2, 5));
+            settings.put(HedgeSetting.SLICE_INTERVAL_NS, TimeUnit.SECONDS.toNanos(random.nextLong(8, 40)));
+            settings.put(HedgeSetting.LEAVE_AT_PPM, random.nextLong(150_000, 400_000));
+        }
         return settings;
     }
 

@@ -87,7 +87,7 @@ public final class RandomDecision {
     }
 
     private void leverage(Shard shard) {
-        if (!shard.instrument().kind().isSpot() && oneIn(6)) {
+        if (!shard.instrument().kind().isSpot() && oneIn(4)) {
             intents.add(new Intent(
                     IntentKind.LEVERAGE,
                     shard.shardId(),

@@ -28,6 +28,8 @@ public final class SeededMarket {
     private final long[] bids;
     private final long[] asks;
     private final long[] anchors;
+    private final long[] depthLots;
+    private final long[] depthUntilNs;
 
     /** Whether all markets of a coin move together, and are quoted in turn. */
     private final boolean isLinked;
@@ -54,6 +56,8 @@ public final class SeededMarket {
         anchors = markets.all().stream().mapToLong(TradedMarket::firstTicks).toArray();
         bids = anchors.clone();
         asks = anchors.clone();
+        depthLots = new long[anchors.length];
+        depthUntilNs = new long[anchors.length];
         isLinked = settings.rules().hasPrograms();
         this.log = log;
         quoteNs = settings.quoteNs();
@@ -93,6 +97,10 @@ public final class SeededMarket {
         isSilent = instruments;
     }
 
+    public boolean isSilent(int id) {
+        return isSilent.test(id);
+    }
+
     private MarketData venue(int id) {
         return venues.get(markets.get(id).exchangeIndex());
     }
@@ -106,6 +114,13 @@ public final class SeededMarket {
         if (tradesOnJumps) {
             trade(id);
         }
+    }
+
+    /** For half a second, both sides of the book have this size. */
+    public void holdDepth(int id, long lots) {
+        depthLots[id] = lots;
+        depthUntilNs[id] = time.nowNs() + VirtualTime.SECOND / 2;
+        quote(id);
     }
 
     /** From now on, each quote is large enough for any position. */
@@ -201,8 +216,8 @@ public final class SeededMarket {
         final long halfSpread = 1 + random.nextLong(start / 50_000 + 1);
         bids[id] = next - halfSpread;
         asks[id] = next + halfSpread;
-        final long bidLots = extraLots + inSteps(id, random.nextLong(1, 500));
-        final long askLots = extraLots + inSteps(id, random.nextLong(1, 500));
+        final long bidLots = quotedLots(id);
+        final long askLots = quotedLots(id);
         sequence++;
         venue(id).bestQuote(time.nowNs(), id, sequence, bids[id], bidLots, asks[id], askLots);
         publish(
@@ -215,6 +230,10 @@ public final class SeededMarket {
                         .bidLots(bidLots)
                         .askTicks(asks[id])
                         .askLots(askLots));
+    }
+
+    private long quotedLots(int id) {
+        return time.nowNs() < depthUntilNs[id] ? depthLots[id] : extraLots + inSteps(id, random.nextLong(1, 500));
     }
 
     private void trade(int id) {
