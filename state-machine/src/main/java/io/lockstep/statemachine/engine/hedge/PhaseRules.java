@@ -151,9 +151,20 @@ final class PhaseRules implements HedgeRules {
     }
 
     private void closeAlone(HedgedPosition position, HedgeLeg leg, HedgeLeg other) {
-        if (!leg.isFlat() && (leg.closesAlone || (other.isFlat() && !position.isImbalanced()))) {
+        if (!leg.isFlat()
+                && (leg.closesAlone || (other.isFlat() && !position.isImbalanced()))
+                && !isKilled(position, leg)) {
             exits().keepClosing(leg.shard(), position.ownerId());
         }
+    }
+
+    /** A new close could not be sent, and would only undo the operator's cancel-all. */
+    private boolean isKilled(HedgedPosition position, HedgeLeg leg) {
+        final Side side = leg.units() > 0 ? Side.SELL : Side.BUY;
+        final long lots = leg.freeLots(side);
+        return lots > 0
+                && orders.check(position, leg, HedgeRole.HEDGE, side, lots) == RejectReason.HALTED
+                && !orders.passes(position, leg, RejectReason.HALTED);
     }
 
     @Override

@@ -38,7 +38,11 @@ public final class NextExits {
         }
         final long[] next = position.nextExits(leg.shard());
         if (position.awaitsNextTrade()) {
-            holdBack(position.side(leg.shard()), next);
+            // After a recovered fill or an assignment, a leg can be on the next trade's side already. Its exits then
+            // apply at once.
+            if (leg.side() != -position.side(leg.shard())) {
+                holdBack(position.side(leg.shard()), next);
+            }
         } else if (position.hasPhase() && leg.side() != 0 && leg.side() != PortfolioHedges.targetSide(leg)) {
             holdBack(leg.side(), next); // the leg holds something that the trade does not want, and closes that first
         } else if (next[AWAITED_SIDE] != 0) {
@@ -57,7 +61,7 @@ public final class NextExits {
         // A recovered fill or an assignment can put a trade before an entry whose exits are set already.
         final boolean areAllNext = exits.side() == -side && !leg.target().isPending();
         for (ExitKind kind : KINDS) {
-            if (exits.isRequested(kind) || areAllNext) {
+            if (exits.isRequested(kind) || (areAllNext && exits.level(kind) != 0)) {
                 next[AWAITED_SIDE] = side;
                 next[kind.ordinal()] = exits.level(kind);
                 exits.undoRequest(kind, areAllNext ? 0 : replaced[kind.ordinal()]);
