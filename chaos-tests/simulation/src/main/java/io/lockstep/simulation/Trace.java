@@ -109,9 +109,8 @@ record Trace(long seed, Knobs knobs) {
             final Knobs drawn = hasInitDefaults ? varied.withDefaultsOf(seed) : varied;
             final WorldSettings first = hasFeeCoin ? drawn.world().withFeeCoin() : drawn.world();
             final WorldSettings world = programSeed == 0 ? first : first.withPrograms(programSeed);
-            if (actions != null) {
-                requireShards(actions, world.markets().size());
-            }
+            final int shards = world.markets().size();
+            requireShards(Objects.requireNonNullElse(actions, List.of()), shards);
             return new Trace(
                     seed,
                     new Knobs(

@@ -83,7 +83,13 @@ final class HedgeWatch {
 
     void onStep(Step step) {
         nearSinceNs.keySet().removeIf(leg -> evidence.side(leg) == 0);
-        step.onInput(new TradeCloseRequestedDecoder(), close -> closedByRequest.add(close.strategyId()));
+        step.onInput(
+                new TradeCloseRequestedDecoder(),
+                close -> evidence.pnl().owners().stream()
+                        .filter(each -> each.strategyId() == close.strategyId()
+                                || (each.shardId() == close.shardId()
+                                        && close.strategyId() == SyntheticOrder.NO_STRATEGY))
+                        .forEach(each -> closedByRequest.add(each.strategyId())));
         step.onInput(new StrategyCommandDecoder(), command -> {
             if (command.action() == io.lockstep.codecs.log.StrategyAction.FORCE_EXIT) {
                 closedByRequest.add(command.strategyId());

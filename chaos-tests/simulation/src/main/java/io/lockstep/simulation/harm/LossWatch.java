@@ -187,7 +187,13 @@ final class LossWatch {
                 - lots;
         final long restLots = lots - Math.clamp(-partnerLots, Math.min(0, lots), Math.max(0, lots));
         final long valueUnits = PnlWatch.value(evidence.pnl().units(owner), ticks);
+        // If no leg has prices, the cell may still know the true price from another hedged position in that coin.
+        final long unseenTicks = Protection.hasStalePrices(
+                        latest.get().shard(state), state.clock().nowNs())
+                ? evidence.ticks(owner) - ticks
+                : 0;
         return sum.plus(valueUnits - valueUnits / BASIS_DIVISOR, valueUnits + valueUnits / BASIS_DIVISOR)
+                .plus(0, market.valueUnits(unseenTicks, lots))
                 .plus(0, market.valueUnits(ownTicks - ticks, restLots));
     }
 }
