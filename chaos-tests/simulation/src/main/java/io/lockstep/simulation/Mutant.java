@@ -267,6 +267,10 @@ enum Mutant {
             "a strategy's triggered stop is never sent",
             Checker.EXITED,
             engine("portfolio.ExitOrders", "startTriggered", new Change.LeavesOut("start"))),
+    EXIT_NOT_REDUCE_ONLY(
+            "an exit is sent without reduce-only",
+            Checker.EXITED,
+            engine("exit.RoleClassifier", "isReduceOnly", new Change.DoesNothing())),
     DECISION_APPLIED_TWICE(
             "a bot's repeated decision is applied again",
             Checker.DECIDED,
