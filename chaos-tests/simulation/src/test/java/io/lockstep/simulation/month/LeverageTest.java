@@ -70,6 +70,25 @@ class LeverageTest {
         }
     }
 
+    @Test
+    void shouldKeepTheModeOfAnOkxPositionIfANewGatewayFindsARequestForAnother(@TempDir Path directory) {
+        try (MonthCell cell = new MonthCell(Venue.OKX_SWAP, 1, 50_000_000, directory, null)) {
+            cell.addShard(0);
+            cell.startGateway(false);
+            cell.awaitComparison();
+            cell.command(new SetLeverage("0", MarginMode.ISOLATED, "25", false));
+            cell.buy(0, StrictExchange.COIN);
+            cell.await(5, "the entry", () -> !cell.isFlat(0));
+            cell.killGateway();
+            cell.command(new SetLeverage("0", MarginMode.CROSS, "5", false));
+            cell.startGateway(true);
+
+            cell.await(30, "the result", () -> !status(cell).isPending());
+            assertThat(status(cell).code()).isNotZero();
+            assertThat(cell.shard(0).marginMode()).isEqualTo(MarginMode.ISOLATED);
+        }
+    }
+
     private static MarginStatus status(MonthCell cell) {
         return new Margins(cell.log.state()).status(cell.shard(0));
     }

@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 final class MarginModes {
     private final Set<String> isolated = new HashSet<>();
     private Set<String> positions = Set.of();
+    private boolean hasReadPositions;
 
     void use(String symbol, boolean isIsolated) {
         if (isIsolated) {
@@ -29,7 +30,13 @@ final class MarginModes {
                 .filter(i -> all.get(i).quantityUnits() != 0)
                 .mapToObj(i -> all.get(i).symbol() + body.optional("data." + i + ".mgnMode"))
                 .collect(Collectors.toSet());
+        hasReadPositions = true;
         return all;
+    }
+
+    /** Until then, {@link #isIsolated} may not be the mode of an open position. */
+    boolean hasReadPositions() {
+        return hasReadPositions;
     }
 
     boolean hasPosition(String symbol, boolean isIsolated) {

@@ -34,6 +34,11 @@ final class OkxMargin {
             LongSupplier clockNs,
             VenueShard shard,
             Consumer<VenueAnswer<VenueMargin>> then) {
+        if (!queries.modes().hasReadPositions()) {
+            queries.positions(
+                    clockNs.getAsLong(), VenueAnswer.onOk(_ -> query(queries, dialect, clockNs, shard, then), then));
+            return;
+        }
         final boolean isIsolated = queries.modes().isIsolated(shard.symbol());
         final String mode = MarginModes.name(isIsolated);
         final Consumer<Integer> queryTiers = leverage -> queries.publicData(
