@@ -93,7 +93,14 @@ final class LossWatch {
     /** The losses that an earlier behaviour level has counted continue to count. */
     private void adopt(RiskScope scope, EngineState state) {
         final long reportedUnits = new Portfolio(state).profitUnits(scope, true);
-        final Range pnl = pnl(scope, state).plus(-reportedUnits, -reportedUnits);
+        // Such a level values each position at its own price, even if that lags.
+        final long units = evidence.pnl().owners().stream()
+                        .filter(each -> each.isIn(scope.kind(), scope.id(), evidence.markets()))
+                        .mapToLong(each -> evidence.pnl().cashUnits(each)
+                                + PnlWatch.value(evidence.pnl().units(each), PnlWatch.ticks(state, each.shardId())))
+                        .sum()
+                - reportedUnits;
+        final Range pnl = new Range(units, units);
         baselines.put(
                 new Key(scope.kind(), scope.id()),
                 new Baseline(

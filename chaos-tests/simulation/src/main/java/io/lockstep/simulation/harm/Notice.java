@@ -1,6 +1,7 @@
 package io.lockstep.simulation.harm;
 
 import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.protection.Protection;
@@ -62,6 +63,9 @@ record Notice(Kind kind, Owner position, String cause) {
 
     static Stream<Notice> obstacles(Owner owner, EngineState state) {
         final StrategySlot slot = state.strategies().find(owner.strategyId());
+        if (owner.orders(state).anyMatch(each -> each.reason() == RejectReason.LEVERAGE_PENDING)) {
+            return Stream.of(new Notice(Kind.OBSTACLE, owner, "LEVERAGE_PENDING")); // the waiting order shows it
+        }
         return slot == null
                 ? Stream.empty()
                 : Obstacles.of(state).stream()
