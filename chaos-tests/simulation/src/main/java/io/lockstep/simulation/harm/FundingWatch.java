@@ -77,11 +77,13 @@ final class FundingWatch {
             return 2.0 * largestUnits(each -> each.shardId() == owner.shardId());
         }
         final long netUnits = evidence.pnl().sum(owner.shardId(), each -> unitsAt(each, timeNs));
-        if (netUnits == 0) {
-            return 2.0 * largestUnits(owner::equals); // the venue pays nothing, and so reports no time
-        }
         // The payment is for the net position, so each owner's part also depends on the others' trades.
         final double netChange = (double) evidence.pnl().sum(owner.shardId(), each -> changeAround(each, timeNs));
+        if (netUnits == 0) {
+            // The venue pays nothing, and so reports no time. Or it has just liquidated the position, and the operator
+            // gets the payment.
+            return 2.0 * (largestUnits(owner::equals) + netChange);
+        }
         return (double) changeAround(owner, timeNs)
                 + (double) Math.abs(unitsAt(owner, timeNs)) * (0.01 + 2 * netChange / (double) Math.abs(netUnits));
     }

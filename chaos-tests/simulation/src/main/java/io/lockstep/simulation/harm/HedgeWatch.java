@@ -149,6 +149,9 @@ final class HedgeWatch {
                         state);
             }
             first.trade(state).forEach(leg -> review(position, leg, state));
+            if (position.isImbalanced() && position.obstacle() == RejectReason.LEVERAGE_DIFFERS) {
+                disturbances.note(first, state); // the venue has rejected the leverage that the hedge needs
+            }
             final List<?> status = List.of(position.phase(), position.obstacle());
             if (!status.equals(notedStatus.put(first, status))) {
                 evidence.observer().onNote("the hedged position of " + first + " is " + status);

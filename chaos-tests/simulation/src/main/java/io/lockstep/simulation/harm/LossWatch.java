@@ -93,13 +93,7 @@ final class LossWatch {
     /** The losses that an earlier behaviour level has counted continue to count. */
     private void adopt(RiskScope scope, EngineState state) {
         final long reportedUnits = new Portfolio(state).profitUnits(scope, true);
-        // Such a level values each position at its own price, even if that lags.
-        final long units = evidence.pnl().owners().stream()
-                        .filter(each -> each.isIn(scope.kind(), scope.id(), evidence.markets()))
-                        .mapToLong(each -> evidence.pnl().cashUnits(each)
-                                + PnlWatch.value(evidence.pnl().units(each), PnlWatch.ticks(state, each.shardId())))
-                        .sum()
-                - reportedUnits;
+        final long units = atOwnPrices(scope, state) - reportedUnits;
         final Range pnl = new Range(units, units);
         baselines.put(
                 new Key(scope.kind(), scope.id()),
@@ -111,11 +105,13 @@ final class LossWatch {
 
     private void review(RiskScope scope, Step step) {
         final Range pnl = pnl(scope, step.state());
+        // A peak must count only once both legs have reported it.
+        final Range peak = new Range(Math.min(pnl.min, atOwnPrices(scope, step.state())), pnl.max);
         final long day = step.state().clock().nowNs() / DAY_NS;
         final Baseline baseline = baselines.merge(
                 new Key(scope.kind(), scope.id()),
-                new Baseline(day, pnl, pnl),
-                (old, _) -> new Baseline(day, day == old.day ? old.start : pnl, old.peak.orHigher(pnl)));
+                new Baseline(day, pnl, peak),
+                (old, _) -> new Baseline(day, day == old.day ? old.start : pnl, old.peak.orHigher(peak)));
         check(scope, RiskLimit.DAILY_LOSS_UNITS, StateCause.DAILY_LOSS, baseline.start.less(pnl), step);
         check(scope, RiskLimit.DRAWDOWN_UNITS, StateCause.DRAWDOWN, baseline.peak.less(pnl), step);
     }
@@ -149,6 +145,15 @@ final class LossWatch {
                 .anyMatch(leg -> Protection.hasStalePrices(
                                 leg.shard(), state.clock().nowNs())
                         || evidence.world().market().isSilent(leg.shard().shardId()));
+    }
+
+    /** As level 10 counts it: each position has its own price, even if that lags. */
+    private long atOwnPrices(RiskScope scope, EngineState state) {
+        return evidence.pnl().owners().stream()
+                .filter(each -> each.isIn(scope.kind(), scope.id(), evidence.markets()))
+                .mapToLong(each -> evidence.pnl().cashUnits(each)
+                        + PnlWatch.value(evidence.pnl().units(each), PnlWatch.ticks(state, each.shardId())))
+                .sum();
     }
 
     private Range pnl(RiskScope scope, EngineState state) {

@@ -204,11 +204,12 @@ final class TurnoverWatch {
             return;
         }
         final Owner owner = Owner.of(order);
+        // By time, because the parts of an order above the venue's maximum are sent together.
         final Set<Long> idle = idleOrders.computeIfAbsent(owner, _ -> new HashSet<>());
         if (owner.trade(step.state()).stream().anyMatch(causes::ordersFail)
                 || requestedNs.getOrDefault(owner, 0L) >= evidence.nowNs() - VirtualTime.SECOND / 5) {
             idle.clear();
-        } else if (idle.add(order.orderId()) && idle.size() > MAX_IDLE_ORDERS && step.isChecked()) {
+        } else if (idle.add(evidence.nowNs()) && idle.size() > MAX_IDLE_ORDERS && step.isChecked()) {
             evidence.fail(Checker.BOUNDED, owner + " keeps placing and cancelling orders");
         }
     }
