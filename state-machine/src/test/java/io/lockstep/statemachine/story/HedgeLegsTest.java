@@ -88,6 +88,17 @@ final class HedgeLegsTest {
                 .anyMatch(line -> line.contains(" place ") && line.contains("BTCUSDT.usdm#1 BUY 1@"));
     }
 
+    @Test
+    void shouldPlaceTheStopOfARestThatAnotherOwnersFillMakesTradable() {
+        run("three-markets; instrument 2 BINANCE_USDM BTCUSDT minNotional=250; portfolio 1 bot: 2 0; claim 1; start 1");
+        run("portfolio 2 scripted 2; fill 900/EA-1 8@100 trade=1 shard=2 owner=2");
+        run("fill 901/EA-1 1@100 trade=2 SELL shard=2 owner=1; feed 0 STALE");
+        run("decide 1 seq=1 at=1000000 | HEDGE_TARGET 2 -5 key=0, stop 2 110");
+
+        assertThat(run("fill 902/EA-1 8@100 trade=3 SELL shard=2 owner=2"))
+                .anyMatch(line -> line.contains("WAITING BTCUSDT.usdm#1 BUY 1@"));
+    }
+
     private List<String> run(String lines) {
         return Stream.of(lines.split("; "))
                 .flatMap(line -> world.run(line).stream())

@@ -124,6 +124,7 @@ final class Attribution implements ExitPolicy.Trades {
             divide(shard, order, fill, trade);
         }
         shard.owners().funding().onPositionsChanged(clock.orWallNs(fill.venueTimeNs()));
+        shard.owners().reviewHedgedStops();
     }
 
     private void divide(Shard shard, @Nullable SyntheticOrder order, ExecutionReport fill, Trade trade) {

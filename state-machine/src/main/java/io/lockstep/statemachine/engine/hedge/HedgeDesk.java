@@ -158,7 +158,7 @@ public final class HedgeDesk {
         }
     }
 
-    /** Applies an operator's command before the strategy gets it. Returns whether it has ended a pause. */
+    /** Applies an operator's command before the strategy gets it. Returns whether it has ended a pause, or cleared failed hedges. */
     public boolean onCommand(StrategySlot slot, StrategyAction action) {
         boolean wasPaused = false;
         for (int i = 0; i < slot.shards().end(); i++) {
@@ -171,7 +171,7 @@ public final class HedgeDesk {
                 case GRACEFUL_EXIT, FORCE_EXIT -> true;
             };
             if (position != null && acts) {
-                wasPaused |= position.isPaused();
+                wasPaused |= position.isPaused() || (position.hasPhase() && position.failures > 0);
                 resume(position, action);
                 if (action == StrategyAction.FORCE_EXIT) {
                     close(position, position.leg(slot.shards().get(i)));

@@ -23,10 +23,7 @@ public final class LegInvariants {
         if (isIdle && leg.target().isClosingOut()) {
             return "a close has neither an order nor a retry";
         }
-        // Another owner's fill can make a reported remainder tradable. The next quote then closes it.
-        return isIdle && leg.reliesOnStop() && !leg.hasClosableRemainder()
-                ? "a stop has neither an order nor a retry"
-                : null;
+        return isIdle && leg.reliesOnStop() ? "a stop has neither an order nor a retry" : null;
     }
 
     private static boolean hasOrder(PortfolioLeg leg) {

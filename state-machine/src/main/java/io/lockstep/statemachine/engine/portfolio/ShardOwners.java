@@ -175,6 +175,17 @@ public final class ShardOwners {
         return isExit(order) ? order.isTriggered() : leg != null && order.side().sign() * leg.lots() < 0;
     }
 
+    /** Another owner's fill can make the rest on a hedged leg tradable. The stop of that leg then needs its order. */
+    public void reviewHedgedStops() {
+        for (Owner owner = operator(); owner != null; owner = owner.next) {
+            final PortfolioLeg leg = owner.leg();
+            final HedgedPosition hedge = owner.hedge();
+            if (hedge != null && hedge.hasPhase() && leg != null && leg.reliesOnStop()) {
+                leg.markChanged();
+            }
+        }
+    }
+
     public ShardFunding funding() {
         return funding;
     }

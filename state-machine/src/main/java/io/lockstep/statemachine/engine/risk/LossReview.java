@@ -120,7 +120,7 @@ public final class LossReview {
         final long certainProfit = Math.min(atOwnPrices, atBasis);
         final long today = clock.nowNs() / DAY_NS;
         final boolean isFirst = scope.day() == RiskScope.NO_DAY;
-        final long dayStart = isFirst || today != scope.day() ? atBasis : scope.dayStartUnits();
+        final long dayStart = isFirst || today != scope.day() ? certainProfit : scope.dayStartUnits();
         final long peak = isFirst ? certainProfit : Math.max(certainProfit, scope.peakUnits());
         scope.restoreProfit(today, dayStart, peak);
         if (limits.has(RiskLimit.BUDGET_LIFETIME_NS)) {
