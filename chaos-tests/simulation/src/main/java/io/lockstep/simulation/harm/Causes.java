@@ -10,9 +10,11 @@ import io.lockstep.simulation.world.ModelledVenue;
 import io.lockstep.simulation.world.TradedMarket;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.hedge.HedgeSetting;
 import io.lockstep.statemachine.engine.hedge.HedgedPosition;
+import io.lockstep.statemachine.engine.order.NotSentCause;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.risk.MarginMode;
@@ -52,8 +54,7 @@ final class Causes {
             "SHARD_IN_DOUBT",
             "NO_PRICES",
             "STALE_BOOK",
-            "STALE_PRICES",
-            "VENUE_RATE_LIMIT");
+            "STALE_PRICES");
 
     /** These repeat a command or a request of the user, which other checks follow. */
     private static final Set<String> REQUESTS = Set.of(
@@ -157,6 +158,11 @@ final class Causes {
         final Owner owner = notice.position();
         return switch (notice.cause()) {
             case "LEVERAGE_PENDING" -> isTroubled(owner) || awaitsSameRequest(owner.shard(state));
+            case "VENUE_RATE_LIMIT" -> // the cell's own orders can use it up, which the gateway then reports
+                isTroubled(owner)
+                        || NotSentCause.of(owner.shard(state).account().notSentCode())
+                                        .reason()
+                                == RejectReason.VENUE_RATE_LIMIT;
             case "STALE_VALUATION" -> evidence.world().troubles().affectsAny();
             case "NO_FILL" -> owner.trade(state).stream().anyMatch(this::ordersFail);
             case "REFUSED" ->

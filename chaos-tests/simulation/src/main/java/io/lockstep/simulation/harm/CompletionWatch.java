@@ -34,6 +34,9 @@ final class CompletionWatch {
     private static final Set<Notice.Kind> ALERTS = EnumSet.complementOf(EnumSet.of(Notice.Kind.OBSTACLE));
     private static final Set<Notice.Kind> ANY_NOTICE = EnumSet.allOf(Notice.Kind.class);
 
+    /** A portfolio's entries wait up to this long for its reductions, which may free their cash. */
+    private static final long REDUCTIONS_FIRST_NS = 10 * VirtualTime.SECOND;
+
     private record Wanted(long lots, long sinceNs) {}
 
     private final Evidence evidence;
@@ -174,11 +177,20 @@ final class CompletionWatch {
                 && order.leavesLots() >= evidence.minLots(owner);
     }
 
+    private boolean reducesAnotherLeg(Owner owner, EngineState state) {
+        return targets.containsKey(owner)
+                && targets.get(owner).lots != 0
+                && Owner.openOrders(state).stream()
+                        .anyMatch(each -> each.strategyId() == owner.strategyId()
+                                && each.shard().shardId() != owner.shardId()
+                                && (each.role().reduces() || Disturbances.isDueExit(each)));
+    }
+
     /** A hedged position may wait for as long as its settings say. */
     private void report(Checker checker, Owner owner, String what, Set<Notice.Kind> excuses, EngineState state) {
         final HedgedPosition hedge = owner.hedge(state);
         final long allowedNs = hedge == null
-                ? 0
+                ? (checker == Checker.FINISHED && reducesAnotherLeg(owner, state) ? REDUCTIONS_FIRST_NS : 0)
                 : Stream.of(
                                 HedgeSetting.SLICE_INTERVAL_NS,
                                 HedgeSetting.MAKER_FOR_NS,

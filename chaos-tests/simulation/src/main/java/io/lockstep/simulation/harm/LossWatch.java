@@ -105,13 +105,13 @@ final class LossWatch {
 
     private void review(RiskScope scope, Step step) {
         final Range pnl = pnl(scope, step.state());
-        // A peak must count only once both legs have reported it.
-        final Range peak = new Range(Math.min(pnl.min, atOwnPrices(scope, step.state())), pnl.max);
+        // A profit must count as a peak, or at the day's start, only once both legs have reported it.
+        final Range certain = new Range(Math.min(pnl.min, atOwnPrices(scope, step.state())), pnl.max);
         final long day = step.state().clock().nowNs() / DAY_NS;
         final Baseline baseline = baselines.merge(
                 new Key(scope.kind(), scope.id()),
-                new Baseline(day, pnl, peak),
-                (old, _) -> new Baseline(day, day == old.day ? old.start : pnl, old.peak.orHigher(peak)));
+                new Baseline(day, certain, certain),
+                (old, _) -> new Baseline(day, day == old.day ? old.start : certain, old.peak.orHigher(certain)));
         check(scope, RiskLimit.DAILY_LOSS_UNITS, StateCause.DAILY_LOSS, baseline.start.less(pnl), step);
         check(scope, RiskLimit.DRAWDOWN_UNITS, StateCause.DRAWDOWN, baseline.peak.less(pnl), step);
     }
@@ -177,11 +177,17 @@ final class LossWatch {
      */
     private Range addValue(Range sum, Owner owner, Predicate<Owner> isInScope, EngineState state) {
         final long ownTicks = PnlWatch.ticks(state, owner.shardId());
-        final Optional<Owner> latest = HedgeFigures.positions(state).stream()
-                .map(each -> Owner.of(each, each.first()).trade(state))
-                .filter(legs -> legs.stream().anyMatch(leg -> leg.shardId() == owner.shardId()))
-                .flatMap(List::stream)
-                .max(Comparator.comparingLong(leg -> leg.shard(state).book().quoteSequence()));
+        final List<Owner> legs = HedgeFigures.positions(state).stream()
+                .flatMap(each -> Owner.of(each, each.first()).trade(state).stream())
+                .filter(leg -> evidence.market(leg)
+                        .coin()
+                        .equals(evidence.market(owner).coin()))
+                .toList();
+        final Optional<Owner> latest = legs.stream().noneMatch(leg -> leg.shardId() == owner.shardId())
+                ? Optional.empty()
+                : legs.stream()
+                        .max(Comparator.comparingLong(
+                                leg -> leg.shard(state).book().quoteSequence()));
         if (latest.isEmpty()) {
             final long valueUnits = PnlWatch.value(evidence.pnl().units(owner), ownTicks);
             return sum.plus(valueUnits, valueUnits);
@@ -199,7 +205,7 @@ final class LossWatch {
                 - lots;
         final long restLots = lots - Math.clamp(-partnerLots, Math.min(0, lots), Math.max(0, lots));
         final long valueUnits = PnlWatch.value(evidence.pnl().units(owner), ticks);
-        // If no leg has prices, the cell may still know the true price from another hedged position in that coin.
+        // If no leg has quotes, the cell may still know the true price from a mark price.
         final long unseenTicks = Protection.hasStalePrices(
                         latest.get().shard(state), state.clock().nowNs())
                 ? evidence.ticks(owner) - ticks

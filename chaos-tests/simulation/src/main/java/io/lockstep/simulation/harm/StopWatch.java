@@ -189,7 +189,9 @@ final class StopWatch {
     private boolean mayExit(Owner owner, EngineState state) {
         final Key key = new Key(owner, Long.signum(evidence.lots(owner)));
         final Long ticks = nearestTicks.get(key);
+        final HedgedPosition hedge = owner.hedge(state);
         return otherExits.contains(owner)
+                || (hedge != null && hedge.isNearLiquidation())
                 || (ticks != null
                         && isPassed(key, ticks, owner.shard(state).book().bidTicks(), -1));
     }
