@@ -159,6 +159,36 @@ def test_comments_and_trailing_commas_leave_texts_intact():
         assert read_json(file) == {"texts": texts}
 
 
+@pytest.mark.parametrize(
+    ("text", "message"),
+    [
+        ("{}" + " " * (4 << 20), "at most 4 MiB"),
+        ('{"a":' * 65 + "1" + "}" * 65, "at most 64 levels"),
+        ('{"a":' + "[" * 200_000 + "]" * 200_000 + "}", "at most 64 levels"),
+        (json.dumps({"add_config_files": ["empty.json"] * 100}), "at most 100"),
+        ("/* " * 1_000_000, "invalid JSON"),
+        ('"' + '\\"' * 1_000_000, "invalid JSON"),
+    ],
+    ids=["size", "objects", "lists", "includes", "unclosed comments", "unclosed string"],
+)
+def test_an_oversized_configuration_is_refused_in_one_line(text, message):
+    Path("empty.json").write_text("{}")
+    Path("big.json").write_text(text)
+    write(add_config_files=["big.json"])
+
+    for name in ("big.json", "config.json"):
+        with pytest.raises(DefinitionError, match=message) as refusal:
+            read_config(Path(name))
+        assert "\n" not in str(refusal.value)
+
+
+def test_a_configuration_at_the_limits_is_read():
+    text = '{"a":' * 64 + '"[[{{"' + "}" * 64
+    Path("config.json").write_text(text.ljust(4 << 20))
+
+    assert read_config(Path("config.json")) == json.loads(text)
+
+
 def test_a_fuzzed_configuration_loads_or_is_named_without_its_secret():
     rng = random.Random(0)
     keys = "fee timeframe stoploss minimal_roi max_open_trades dry_run_wallet stake_currency pairlists protections"

@@ -16,29 +16,57 @@ SERVICES = ("telegram", "api_server", "webhook", "discord", "external_message_co
 
 _EXCHANGE_KEYS = ("name", "pair_whitelist", "pair_blacklist")
 _SECRET_NAME = re.compile(r"secret|passw|passphrase|(key|token|url)$", re.I)
-_STRING = r'("(?:[^"\\\n]|\\.)*")'
-_COMMENT = re.compile(_STRING + r"|//[^\n]*|/\*.*?\*/", re.S)
+# An unclosed string or comment matches too. Otherwise the search would restart inside it, which takes quadratic time.
+_STRING = r'("[^"\\\n]*(?:\\.[^"\\\n]*)*"?)'
+_COMMENT = re.compile(_STRING + r"|//[^\n]*|/\*.*?\*/|(/\*.*)", re.S)
 _TRAILING_COMMA = re.compile(_STRING + r"|,(?=\s*[\]}])")
+_BRACKET = re.compile(_STRING + r"|[\[\]{}]")
 _MAX_INCLUDE_DEPTH = 5
+_MAX_FILES = 100
+_MAX_MIB = 4
+_MAX_DEPTH = 64
 
 
 def read_json(file: Path) -> dict[str, Any]:
     """Allows comments and trailing commas. An error never quotes the content."""
     try:
-        text = file.read_text("utf-8-sig", "replace")
+        with file.open("rb") as stream:
+            data = stream.read((_MAX_MIB << 20) + 1)
+        if len(data) > _MAX_MIB << 20:
+            raise DefinitionError(f"{file} is too large: a Freqtrade file may have at most {_MAX_MIB} MiB")
+        text = re.sub(r"\r\n?", "\n", data.decode("utf-8-sig", "replace"))
         for pattern in (_COMMENT, _TRAILING_COMMA):
-            text = pattern.sub(lambda match: match[1] or " " + "\n" * match[0].count("\n"), text)
+            text = pattern.sub(lambda match: match[0] if match.lastindex else " " + "\n" * match[0].count("\n"), text)
+        _check_depth(file, text)
         content = json.loads(text)
     except OSError as error:
         raise DefinitionError(f"cannot read {file}: {error.strerror}") from None
     except json.JSONDecodeError as error:
         raise DefinitionError(f"{file}:{error.lineno}: invalid JSON: {error.msg}") from None
+    except ValueError:
+        raise DefinitionError(f"{file}: a number may have at most {sys.get_int_max_str_digits()} digits") from None
     if not isinstance(content, dict):
         raise DefinitionError(f"{file}:1: the file must contain a JSON object")
     return content
 
 
-def read_config(file: Path, depth: int = 0) -> dict[str, Any]:
+def _check_depth(file: Path, text: str) -> None:
+    depth = 0
+    for match in _BRACKET.finditer(text):
+        if not match[1]:
+            depth += 1 if match[0] in "[{" else -1
+        if depth > _MAX_DEPTH:
+            raise DefinitionError(f"{file} is nested too deeply: a Freqtrade file may have at most {_MAX_DEPTH} levels")
+
+
+def read_config(file: Path) -> dict[str, Any]:
+    return _read_config(file, 0, [])
+
+
+def _read_config(file: Path, depth: int, files: list[Path]) -> dict[str, Any]:
+    files.append(file)
+    if len(files) > _MAX_FILES:
+        raise DefinitionError(f"{files[0]} includes too many files: a configuration may have at most {_MAX_FILES}")
     own = read_json(file)
     included = own.pop("add_config_files", [])
     if not _is_list_of(included, str) or depth > _MAX_INCLUDE_DEPTH:
@@ -53,7 +81,7 @@ def read_config(file: Path, depth: int = 0) -> dict[str, Any]:
     if not _is_list_of(own.get("pairlists", []), dict):
         raise DefinitionError(f'{file}: pairlists must be a list such as [{{"method": "StaticPairList"}}]')
     config: dict[str, Any] = {}
-    for each in (*(read_config(file.parent / name, depth + 1) for name in included), _without_secrets(own)):
+    for each in (*(_read_config(file.parent / name, depth + 1, files) for name in included), _without_secrets(own)):
         config = _merged(config, each)
     return config
 

@@ -5,11 +5,13 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigIncludeContext;
 import com.typesafe.config.ConfigIncluder;
+import com.typesafe.config.ConfigIncluderFile;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigParseable;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigResolveOptions;
+import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record SettingsFile(Config content, List<String> missingIncludes) {
 
-    /** @throws ConfigException if it is unreadable or malformed, or if a deployment includes a missing file */
+    /** @throws ConfigException if it is unreadable, malformed or beyond the {@link SettingsLimits}, or if a deployment includes a missing file */
     public static SettingsFile read(Path path) {
         final Path file = FirmFile.withoutCell(path);
         final String cell = FirmFile.cellOf(path);
@@ -46,16 +48,19 @@ public record SettingsFile(Config content, List<String> missingIncludes) {
             throw new ConfigException.Generic("cannot read the configuration file " + file);
         }
         final List<String> missing = new ArrayList<>();
+        final SettingsLimits limits = new SettingsLimits(file);
+        limits.addFile(file.toFile());
         final SettingsFile parsed;
         try {
             // The library resolves includes against the file's parent, which a bare file name does not have.
             parsed = new SettingsFile(
                     ConfigFactory.parseFile(
                             file.toAbsolutePath().toFile(),
-                            ConfigParseOptions.defaults().setIncluder(new IncludeRecorder(null, missing))),
+                            ConfigParseOptions.defaults().setIncluder(new IncludeRecorder(null, missing, limits))),
                     missing);
-        } catch (StackOverflowError e) {
-            throw new ConfigException.Generic("brackets are nested too deeply in " + file, e);
+            limits.checkDepth(parsed.content);
+        } catch (StackOverflowError _) {
+            throw limits.tooDeep();
         }
         if (parsed.isDeployment() && !missing.isEmpty()) {
             throw new ConfigException.Generic(missingIncludeMessage(file, missing.getFirst()));
@@ -139,21 +144,44 @@ public record SettingsFile(Config content, List<String> missingIncludes) {
         }
     }
 
-    /** HOCON skips a missing include silently. */
-    private record IncludeRecorder(@Nullable ConfigIncluder standard, List<String> missing) implements ConfigIncluder {
+    /** Records missing includes, which HOCON skips silently, and counts the others towards the limits. */
+    private record IncludeRecorder(@Nullable ConfigIncluder standard, List<String> missing, SettingsLimits limits)
+            implements ConfigIncluder, ConfigIncluderFile {
         @Override
         public ConfigIncluder withFallback(ConfigIncluder fallback) {
-            return standard == null ? new IncludeRecorder(fallback, missing) : this;
+            return standard == null ? new IncludeRecorder(fallback, missing, limits) : this;
         }
 
         @Override
         public ConfigObject include(ConfigIncludeContext context, String name) {
+            limits.addInclude();
+            for (final String each : candidates(name)) {
+                final ConfigParseable found = context.relativeTo(each);
+                if (found != null && found.origin().filename() != null) {
+                    limits.addFile(new File(found.origin().filename()));
+                }
+            }
             final ConfigObject included = Objects.requireNonNull(standard).include(context, name);
             final ConfigParseable file = context.relativeTo(name);
             if (included.isEmpty() && (file == null || file.origin().filename() == null)) {
                 missing.add(name);
             }
             return included;
+        }
+
+        @Override
+        public ConfigObject includeFile(ConfigIncludeContext context, File file) {
+            limits.addInclude();
+            candidates(file.getPath()).forEach(each -> limits.addFile(new File(each)));
+            return ((ConfigIncluderFile) Objects.requireNonNull(standard)).includeFile(context, file);
+        }
+
+        /** A name without an extension includes the files of all three formats. */
+        private static List<String> candidates(String name) {
+            final List<String> extensions = List.of(".conf", ".json", ".properties");
+            return extensions.stream().anyMatch(name::endsWith)
+                    ? List.of(name)
+                    : extensions.stream().map(extension -> name + extension).toList();
         }
     }
 }

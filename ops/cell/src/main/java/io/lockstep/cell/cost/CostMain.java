@@ -4,8 +4,8 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
 import io.lockstep.codecs.Release;
+import io.lockstep.process.deployment.SettingsFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -91,7 +91,7 @@ public final class CostMain implements Callable<Integer> {
         if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
             throw new IOException("cannot read the file " + file);
         }
-        return ConfigFactory.parseFile(file.toFile()).resolve();
+        return SettingsFile.read(file).content().resolve();
     }
 
     private void print(CostReport report) throws IOException {
