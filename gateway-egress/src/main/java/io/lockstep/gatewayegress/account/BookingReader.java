@@ -3,9 +3,7 @@ package io.lockstep.gatewayegress.account;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBooking;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -37,18 +35,9 @@ final class BookingReader {
     /** The venues keep three months. */
     static final long HISTORY_NS = TimeUnit.DAYS.toNanos(88);
 
-    private static final int REMEMBERED = 10_000;
-
     private final Source source;
     private final Consumer<VenueBooking> sink;
-    private final Map<Long, Boolean> known = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Long, Boolean> eldest) {
-            return size() > REMEMBERED;
-        }
-    };
+    private final BookingIds known = new BookingIds();
 
     private int lease;
     private boolean isFirstOfLease;
@@ -116,9 +105,7 @@ final class BookingReader {
     private void handOn(List<VenueBooking> bookings) {
         final List<VenueBooking> found = new ArrayList<>();
         for (final VenueBooking booking : bookings) {
-            if (known.putIfAbsent(booking.transactionId(), true) == null) {
-                found.add(booking);
-            }
+            known.ifNew(booking).ifPresent(found::add);
         }
         final int from = isFirstOfLease ? Math.max(0, found.size() - FIRST) : 0;
         isFirstOfLease = false;

@@ -79,7 +79,7 @@ final class MarginReporter {
                     ? entry
                     : new Entry(entry.shard));
         }
-        reports.margin(shard.shardId(), margin);
+        report(shard, margin);
     }
 
     /** To be called while the lease is held. */
@@ -104,7 +104,11 @@ final class MarginReporter {
         isQuerying = false;
         dueNs = 0;
         if (answer instanceof VenueAnswer.Ok<VenueMargin>(var margin)) {
-            if (!margin.equals(entry.margin)) {
+            if (!margin.equals(entry.margin) && !margin.isLeverageKnown()) {
+                LOG.warn(
+                        "{}: the venue reports a leverage of 0, so the margin terms are unknown. Margin limits reject entries until a leverage is set",
+                        entry.shard.symbol());
+            } else if (!margin.equals(entry.margin)) {
                 LOG.info(
                         "{}: {} margin, leverage {}, {} brackets",
                         entry.shard.symbol(),
@@ -130,7 +134,13 @@ final class MarginReporter {
     private void report(Entry entry) {
         if (entry.margin != null && entry.equals(entries.get(entry.shard.shardId()))) { // not read before a change
             entry.reportAtNs = nowNs + REPEAT_NS;
-            reports.margin(entry.shard.shardId(), entry.margin);
+            report(entry.shard, entry.margin);
+        }
+    }
+
+    private void report(VenueShard shard, VenueMargin margin) {
+        if (margin.isLeverageKnown()) {
+            reports.margin(shard.shardId(), margin);
         }
     }
 }

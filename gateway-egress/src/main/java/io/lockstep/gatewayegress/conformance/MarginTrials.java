@@ -58,7 +58,10 @@ final class MarginTrials {
         CheckEnded.skipUnless(!shard.isSpot(), "spot has no leverage");
         orders.closePosition();
         if (original == null) {
-            original = read();
+            final VenueMargin read = read();
+            // An unknown leverage cannot be restored, so the trials end with the lowest.
+            original = new VenueMargin(
+                    read.isIsolated(), Math.max(1, read.leverage()), read.floorsInLots(), read.brackets());
         }
         return original;
     }

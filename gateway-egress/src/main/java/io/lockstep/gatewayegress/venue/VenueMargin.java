@@ -9,6 +9,7 @@ import java.util.List;
 /**
  * How a venue margins an account's position in one instrument.
  *
+ * @param leverage 0 if it is unknown
  * @param floorsInLots whether the brackets' floors are position sizes in lots, rather than values in units of the settlement asset
  */
 public record VenueMargin(boolean isIsolated, int leverage, boolean floorsInLots, List<Bracket> brackets) {
@@ -46,9 +47,15 @@ public record VenueMargin(boolean isIsolated, int leverage, boolean floorsInLots
         return List.copyOf(kept);
     }
 
-    /** Parses a leverage. A fraction is rounded down, which overstates the initial margin. */
+    /** Parses a leverage. A fraction is rounded down, which overstates the initial margin. 0 stays 0, which is unknown. */
     public static int leverage(String text) throws IOException {
-        return Math.clamp(number(text, 0, RoundingMode.DOWN), 1, MAX_LEVERAGE);
+        return number(text, 0, RoundingMode.UP) == 0
+                ? 0
+                : Math.clamp(number(text, 0, RoundingMode.DOWN), 1, MAX_LEVERAGE);
+    }
+
+    public boolean isLeverageKnown() {
+        return leverage > 0;
     }
 
     /** Parses a maintenance margin rate such as {@code 0.004}, rounding up. */

@@ -2,9 +2,11 @@ package io.lockstep.gatewayegress.account;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.gatewayegress.venue.TradePayment;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBooking;
 import io.lockstep.gatewayegress.venue.VenueFunding;
+import io.lockstep.gatewayegress.venue.VenueTransfer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -140,5 +142,20 @@ final class BookingReaderTest {
 
     private static List<Long> numbers(long from, long to) {
         return LongStream.rangeClosed(from, to).boxed().toList();
+    }
+
+    @Test
+    void shouldReportEachTransferAndTradePaymentThatSharesAnId() {
+        booked.add(new VenueTransfer("USDT", 1, 5, nowNs));
+        booked.add(new VenueTransfer("USDT", 1, -5, nowNs));
+        booked.add(new VenueTransfer("BNB", 1, 5, nowNs));
+        booked.add(new TradePayment("XRPUSDT", "USDT", 1, 5, nowNs));
+        booked.add(new TradePayment("SOLUSDT", "USDT", 1, 5, nowNs));
+        reader.onLease(nowNs);
+        final List<Long> ids = run(200);
+        assertThat(ids).hasSize(5).doesNotHaveDuplicates().startsWith(1L).allMatch(id -> id > 0);
+
+        reader.onLease(nowNs);
+        assertThat(run(1)).isEqualTo(ids);
     }
 }

@@ -2,8 +2,12 @@ package io.lockstep.gatewayegress.account;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.gatewayegress.venue.MarginChange;
+import io.lockstep.gatewayegress.venue.VenueMargin;
 import io.lockstep.gatewayegress.venue.protocol.VenueWire;
+import java.io.IOException;
 import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A gateway reads the margin terms of its USD-M shards from the venue and reports them to the engine. */
@@ -59,5 +63,27 @@ final class MarginReporterTest extends AccountFixture {
         symbolConfig = "\"marginType\":\"CROSSED\",\"leverage\":20";
         run(8);
         assertThat(margins).containsExactly("4 7 CROSS 20" + BRACKETS);
+    }
+
+    @Test
+    void shouldReportNoTermsWhileTheLeverageIsZero() {
+        symbolConfig =
+                "\"isAutoAddMargin\":false,\"leverage\":0,\"marginType\":\"CROSSED\",\"maxNotionalValue\":\"2000000\"";
+        lease(7);
+        run(15);
+        assertThat(gateway.isTrading()).isTrue();
+        assertThat(margins).isEmpty();
+
+        symbolConfig = "\"marginType\":\"CROSSED\",\"leverage\":1";
+        run(60);
+        assertThat(margins).contains("3 7 CROSS 1" + BRACKETS);
+    }
+
+    @Test
+    void shouldNotTakeALeverageOfZeroForARequestedLeverageOfOne() throws IOException {
+        final VenueMargin current = new VenueMargin(false, VenueMargin.leverage("0"), false, List.of());
+
+        assertThat(new MarginChange(current, false, 1).isDone()).isFalse();
+        assertThat(VenueMargin.leverage("0.5")).isEqualTo(1);
     }
 }

@@ -131,7 +131,7 @@ final class BinanceReview implements AccountReview {
                     fees.makerFee(),
                     fees.takerFee(),
                     position.text("marginType").toLowerCase(Locale.ROOT),
-                    position.text("leverage"));
+                    position.text("leverage").equals("0") ? "" : position.text("leverage"));
         });
     }
 }

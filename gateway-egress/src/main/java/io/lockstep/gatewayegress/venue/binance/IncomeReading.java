@@ -9,9 +9,8 @@ import io.lockstep.gatewayegress.venue.VenueTransfer;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import java.io.IOException;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -94,7 +93,7 @@ final class IncomeReading {
     private final long nowNs;
     private final long fromNs;
     private final Consumer<VenueAnswer<List<VenueBooking>>> then;
-    private final Map<Long, VenueBooking> found = new LinkedHashMap<>();
+    private final Set<VenueBooking> found = new LinkedHashSet<>();
     private int unanswered;
     private boolean includesTrades;
 
@@ -147,7 +146,7 @@ final class IncomeReading {
         }
         incomes.stream()
                 .filter(income -> income.units != 0 && (includesTrades || !OF_TRADES.contains(income.kind)))
-                .forEach(income -> found.putIfAbsent(income.booking.transactionId(), income.booking));
+                .forEach(income -> found.add(income.booking));
         final long lastNs = isFull ? incomes.getLast().booking.venueTimeNs() : 0;
         if (lastNs > pageFromNs) {
             ask(kind, lastNs);
@@ -159,7 +158,7 @@ final class IncomeReading {
     private void end() {
         unanswered--;
         if (unanswered == 0) {
-            then.accept(new VenueAnswer.Ok<>(found.values().stream()
+            then.accept(new VenueAnswer.Ok<>(found.stream()
                     .sorted(Comparator.comparingLong(VenueBooking::venueTimeNs))
                     .toList()));
         }

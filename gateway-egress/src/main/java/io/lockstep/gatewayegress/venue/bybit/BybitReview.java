@@ -74,7 +74,7 @@ record BybitReview(BybitDialect dialect, BybitSession session) implements Accoun
                             margin -> fees(
                                     shard,
                                     margin.isIsolated() ? "isolated" : "cross",
-                                    Integer.toString(margin.leverage()),
+                                    margin.isLeverageKnown() ? Integer.toString(margin.leverage()) : "",
                                     then),
                             then));
         }

@@ -16,7 +16,12 @@ record OkxPages(OkxRest rest) {
     private static final int LINES_MAX = 50_000;
 
     /** A line of a list, with what the next page is asked for by. */
-    private record Line<T>(String id, T value) {}
+    private record Line<T>(String id, T value) {
+        /** An order can change between two pages. A bill cannot, so one that differs is another bill. */
+        String key() {
+            return value instanceof Bill bill ? id + " " + bill.booking() : id;
+        }
+    }
 
     /** How a line of a list is read. */
     record Element<T>(@Nullable OkxFields fields, String id, FlatJson.Element<T> reader) {}
@@ -25,7 +30,7 @@ record OkxPages(OkxRest rest) {
      * Reads page by page, until one is not full or something in it was long enough ago. A venue whose pages lead nowhere has
      * not answered.
      *
-     * @param found so far, by what a next page is asked for by
+     * @param found so far, by the lines' keys
      */
     <T> void read(
             long nowNs,
@@ -48,7 +53,7 @@ record OkxPages(OkxRest rest) {
                     switch (answer) {
                         case VenueAnswer.Ok<List<Line<T>>>(var lines) -> {
                             final int before = found.size();
-                            lines.forEach(line -> found.putIfAbsent(line.id, line.value));
+                            lines.forEach(line -> found.putIfAbsent(line.key(), line.value));
                             if (lines.size() < PAGE || isEnough.test(lines.getLast().value)) {
                                 then.accept(new VenueAnswer.Ok<>(List.copyOf(found.values())));
                             } else if (found.size() == before) {

@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Against a list as Binance gives it: from a time on, a thousand at once, of all kinds or of one. */
 final class IncomeReadingTest {
@@ -86,5 +88,18 @@ final class IncomeReadingTest {
         list("API_REBATE", 5, "0.25", 10);
         assertThat(read(60_000 * MS)).hasSize(1);
         assertThat(asked).containsExactly("", "", "");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"FUNDING_FEE", "SPECIAL_FUNDING_FEE", "TRANSFER", "INSURANCE_CLEAR", "COMMISSION_REBATE"})
+    void shouldKeepRowsThatShareAnIdInTheirOrderAndOnceWherePagesOverlap(String kind) throws IOException {
+        for (int i = 0; i < IncomeReading.AT_ONCE - 1; i++) {
+            list("COMMISSION", i, "-1", 50_000 - i);
+        }
+        list(kind, 5, "2", 10);
+        list(kind, 5, "-1", 10);
+        assertThat(read(60_000 * MS))
+                .extracting(VenueBooking::amountUnits)
+                .containsExactly(200_000_000L, -100_000_000L);
     }
 }

@@ -396,4 +396,15 @@ final class OkxSessionTest {
         venue.session.cancel(venue.nowNs, FIVE, other, answers::add);
         assertThat(venue.story).hasSize(1);
     }
+
+    @Test
+    void shouldKeepDifferentBillsThatShareAnId() {
+        venue.session.bookings(venue.nowNs, 1_700_000_000_000_000_000L, answers::add);
+        venue.rest(venue.lastId(), body(bill(9, 8, "-0.5"), bill(9, 8, "0.25"), bill(9, 8, "-0.5")));
+
+        assertThat(((VenueAnswer.Ok<?>) answers.getFirst()).value())
+                .isEqualTo(List.of(
+                        new VenueFunding("BTC-USDT-SWAP", 9, -50_000_000, 5_000_000, "USDT"),
+                        new VenueFunding("BTC-USDT-SWAP", 9, 25_000_000, 5_000_000, "USDT")));
+    }
 }

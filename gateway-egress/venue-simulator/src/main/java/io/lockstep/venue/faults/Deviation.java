@@ -4,7 +4,7 @@ import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.exchange.account.Execution;
 import java.util.concurrent.TimeUnit;
 
-/** A permanent departure from an exchange's documented behaviour, which {@code account certify} must find. */
+/** A permanent departure from an exchange's documented behaviour. {@code account certify} must find each one that a cell does not tolerate. */
 public enum Deviation {
     ACCEPTS_DUPLICATE_IDS,
     IGNORES_DEADLINES,
@@ -14,7 +14,9 @@ public enum Deviation {
     /** A reduce-only order that is larger than the position is rejected instead of shrunk. */
     REJECTS_OVERSIZED_EXITS,
     /** Only USD-M's countdown. */
-    COUNTDOWN_CANCELS_STOPS;
+    COUNTDOWN_CANCELS_STOPS,
+    /** Only in USD-M's income history. A cell tolerates it. */
+    SHARES_FUNDING_IDS;
 
     private static final long STOP_LIFE_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
@@ -34,6 +36,7 @@ public enum Deviation {
             case REJECTS_OVERSIZED_EXITS -> venue.unified().rejectOversizedExits();
             case DROPS_STOPS -> dropStops(venue);
             case COUNTDOWN_CANCELS_STOPS -> venue.orderRequests().cancelAlgosOnCountdown();
+            case SHARES_FUNDING_IDS -> venue.accounts().shareFundingIds();
         }
     }
 

@@ -2,6 +2,7 @@ package io.lockstep.venue.exchange.service;
 
 import io.lockstep.venue.exchange.account.FundingPayments;
 import io.lockstep.venue.exchange.account.PaperAccount;
+import io.lockstep.venue.exchange.account.PaperIncome;
 import io.lockstep.venue.exchange.account.Transfers;
 import io.lockstep.venue.exchange.account.UsdmSettings;
 import io.lockstep.venue.exchange.common.Refusal;
@@ -14,6 +15,7 @@ import io.lockstep.venue.exchange.request.Caller;
 import io.lockstep.venue.exchange.request.Operation;
 import io.lockstep.venue.exchange.request.Parameters;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** Handles account requests: balances, positions, and USD-M settings. */
 public final class AccountService {
@@ -23,6 +25,7 @@ public final class AccountService {
     private final Fees fees;
     private final MarginControl margins;
     private final Transfers transfers;
+    private boolean sharesFundingIds;
 
     public AccountService(
             RequestPipeline path,
@@ -122,12 +125,36 @@ public final class AccountService {
 
     /** The bookings on the wallet of a USD-M account. */
     public void incomes(Caller caller, Parameters parameters, Outcome.Answer answer) {
-        path.ask(
-                caller,
-                Operation.INCOMES,
-                parameters,
-                answer,
-                _ -> new Outcome.Incomes(IncomeQuery.parse(parameters).select(path.account(caller))));
+        path.ask(caller, Operation.INCOMES, parameters, answer, _ -> {
+            final PaperAccount account = path.account(caller);
+            return new Outcome.Incomes(IncomeQuery.parse(parameters).select(account).stream()
+                    .map(income -> sharesFundingIds ? withSharedId(account, income) : income)
+                    .toList());
+        });
+    }
+
+    /** Lists an account's funding payments of one second under the id of the first. The ledger keeps their own ids. */
+    public void shareFundingIds() {
+        sharesFundingIds = true;
+    }
+
+    private static PaperIncome withSharedId(PaperAccount account, PaperIncome income) {
+        if (income.kind() != PaperIncome.Kind.FUNDING_FEE) {
+            return income;
+        }
+        final long second = TimeUnit.NANOSECONDS.toSeconds(income.timeNs());
+        final PaperIncome first = account.incomes().stream()
+                .filter(each -> each.kind() == income.kind() && TimeUnit.NANOSECONDS.toSeconds(each.timeNs()) == second)
+                .findFirst()
+                .orElse(income);
+        return new PaperIncome(
+                first.transactionId(),
+                income.listing(),
+                income.kind(),
+                income.units(),
+                income.asset(),
+                income.timeNs(),
+                0);
     }
 
     public void setLeverage(Caller caller, Parameters parameters, Outcome.Answer answer) {

@@ -23,6 +23,7 @@ import io.lockstep.venue.exchange.request.Lane;
 import io.lockstep.venue.exchange.request.Latency;
 import io.lockstep.venue.exchange.request.Parameters;
 import io.lockstep.venue.exchange.service.Outcome;
+import io.lockstep.venue.faults.Deviation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -335,5 +336,22 @@ final class UsdmWalletTest {
         final Outcome outcome = ask((caller, answer) -> venue.accounts().incomes(caller, parameters, answer));
         return ((Outcome.Incomes) outcome)
                 .incomes().stream().map(PaperIncome::transactionId).toList();
+    }
+
+    @Test
+    void shouldListTheFundingOfOneSecondUnderOneIdIfItDeviates() throws Refusal {
+        Deviation.SHARES_FUNDING_IDS.plant(venue);
+        take("BUY", 9_999, 2_000);
+        mark(10_000, 100_000, MIDNIGHT_NS);
+        mark(10_000, 200_000, MIDNIGHT_NS + 1);
+        mark(10_000, 200_000, MIDNIGHT_NS + 2);
+
+        final Parameters all = parameters();
+        final Outcome listed = ask((caller, answer) -> venue.accounts().incomes(caller, all, answer));
+
+        assertThat(((Outcome.Incomes) listed).incomes())
+                .extracting(PaperIncome::transactionId)
+                .containsExactly(1L, 2L, 2L);
+        assertThat(account().incomes()).extracting(PaperIncome::transactionId).containsExactly(1L, 2L, 3L);
     }
 }
