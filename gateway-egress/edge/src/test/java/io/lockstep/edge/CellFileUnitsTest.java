@@ -10,7 +10,9 @@ import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.wire.Names;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** cell.conf accepts explicit units in parameters and limits. */
 final class CellFileUnitsTest {
@@ -40,6 +42,26 @@ final class CellFileUnitsTest {
         assertThatThrownBy(() ->
                         new CellApply(new PlayDesk(new PlayCell(cell.nowNs(), 1)), wrongAsset, TIMEOUT_NS).apply())
                 .hasMessageContaining("must be an amount in BTC");
+    }
+
+    @Test
+    @Timeout(120)
+    void shouldNotWaitForARefusedInstrument() throws IOException {
+        final PlayDesk desk = new PlayDesk(new PlayCell(1_700_000_000_000_000_000L, 1));
+        final String limits =
+                "limits = { max-order = 1, max-order-notional = 1, price-collar-ppm = 1, max-position = 1, max-orders = 1, window = 1s, stale-after = 1s, place-within = 1s }";
+        final CellConfig config = CellConfig.load(
+                null,
+                List.of(
+                        "instruments=[{ id = 1, venue = BINANCE_USDM, symbol = BTCUSDT }, { id = 9, venue = BINANCE_USDM, symbol = NEWUSDT }]",
+                        "shards=[{ id = 4, account = 2, instrument = 9, " + limits
+                                + " }, { id = 5, account = 2, instrument = 1, " + limits + " }]",
+                        "strategies=[]"));
+
+        assertThatThrownBy(() -> new CellApply(desk, config, 3_600 * TIMEOUT_NS)
+                        .skipping(() -> Set.of(9))
+                        .apply())
+                .hasMessageContainingAll("no feed has defined NEWUSDT", "applied: 1 shards");
     }
 
     @Test

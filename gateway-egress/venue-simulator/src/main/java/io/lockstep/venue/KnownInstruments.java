@@ -5,6 +5,7 @@ import io.lockstep.codecs.log.InstrumentStatus;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.Units;
 import io.lockstep.process.status.StatusJson;
+import io.lockstep.venue.exchange.listing.Listings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,11 +60,39 @@ final class KnownInstruments {
 
     /** Stores the source's instruments. Returns the rules to list: theirs, followed by those of earlier instruments, which are closed. */
     List<FeedInstrument> update(List<FeedInstrument> current) throws IOException {
+        return update(current, current);
+    }
+
+    /** As {@link #update(List)}, but leaves out and reports the instruments that the paper venue cannot simulate. */
+    List<FeedInstrument> updateSupported(List<FeedInstrument> ofSource) throws IOException {
+        final List<FeedInstrument> supported = new ArrayList<>();
+        for (final FeedInstrument each : ofSource) {
+            problem(each)
+                    .ifPresentOrElse(
+                            problem -> LOG.error("{} is skipped: {}", each.symbol(), problem),
+                            () -> supported.add(each));
+        }
+        return update(supported, ofSource);
+    }
+
+    /** Why the paper venue cannot list an instrument; empty if it can. */
+    static Optional<String> problem(FeedInstrument instrument) {
+        try {
+            final var _ = Listings.withRoom(List.of(FrontEnd.listedRules(instrument)));
+            return Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** @param ofSource all that have market data, whose ids are therefore taken */
+    private List<FeedInstrument> update(List<FeedInstrument> current, List<FeedInstrument> ofSource)
+            throws IOException {
         final List<FeedInstrument> all = new ArrayList<>(current);
         final Map<String, FeedInstrument> dropped = new LinkedHashMap<>(known);
         current.forEach(each -> dropped.remove(name(each)));
         int lastId =
-                current.stream().mapToInt(FeedInstrument::instrumentId).max().orElse(0);
+                ofSource.stream().mapToInt(FeedInstrument::instrumentId).max().orElse(0);
         for (final FeedInstrument each : dropped.values()) {
             all.add(each.withId(++lastId).withTerms(each.terms().withStatus(InstrumentStatus.CLOSED)));
         }

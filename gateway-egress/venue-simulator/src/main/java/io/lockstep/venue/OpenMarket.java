@@ -77,6 +77,7 @@ final class OpenMarket implements AutoCloseable {
             throw e;
         }
         if (feed != null) {
+            feed.refused().values().forEach(reason -> LOG.error("an instrument is skipped: {}", reason));
             live.connect(new LivePlayer.Parts(feed, venue, handlers.marketStreams()));
         }
         final var _ = checkpoints.scheduleWithFixedDelay(this::advanceCheckpoint, 0, 1, TimeUnit.DAYS);
@@ -113,12 +114,12 @@ final class OpenMarket implements AutoCloseable {
                 config.symbols(),
                 FeedSettings.STANDARD,
                 instruments -> {
-                    opened.set(open(config, known.update(instruments)));
+                    opened.set(open(config, known.updateSupported(instruments)));
                     return opened.get().marketData();
                 },
                 listener,
                 bell,
-                known::inFinestUnits));
+                each -> KnownInstruments.problem(each).isEmpty() ? known.inFinestUnits(each) : each));
     }
 
     /** With the source's own symbols and contracts, which its frames use. */

@@ -26,10 +26,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Applies {@code cell.conf}: defines shards, limits and strategies, sets parameters, and starts the strategies that are to run. */
@@ -45,6 +48,8 @@ public final class CellApply {
         Optional<Map<String, String>> of(CellConfig.Strategy strategy) throws IOException;
     }
 
+    private static final long ASK_FEEDS_NS = TimeUnit.SECONDS.toNanos(1);
+
     private final Desk desk;
     private final Commands commands;
     private final WarmUp warmUp;
@@ -59,6 +64,7 @@ public final class CellApply {
     private FirstApply first = FirstApply.NONE;
     private List<String> bots = List.of();
     private IntSupplier startedBots = () -> 0;
+    private Supplier<Set<Integer>> refused = Set::of;
     private Step afterShards = () -> {};
     private Step afterStrategies = () -> {};
     private ParameterSource parameters = strategy -> Optional.of(strategy.parameters());
@@ -94,6 +100,12 @@ public final class CellApply {
     /** Sets what to do last, also if instruments were skipped. */
     CellApply afterStrategies(Step action) {
         afterStrategies = action;
+        return this;
+    }
+
+    /** Sets the source of the instruments that the feeds have refused. Nothing waits for their definitions. */
+    public CellApply skipping(Supplier<Set<Integer>> refusedIds) {
+        refused = refusedIds;
         return this;
     }
 
@@ -441,10 +453,16 @@ public final class CellApply {
     /** A feed defines all instruments of its venue at once, so they share one timeout. */
     private void awaitInstruments() throws IOException {
         final long deadlineNs = System.nanoTime() + instrumentTimeoutNs;
+        long askedNs = System.nanoTime();
+        Set<Integer> refusedIds = Set.of();
         for (CellConfig.Shard shard : cell.shards()) {
             final int id = shard.instrumentId();
             while (commands.query(queries -> queries.findInstrument(id)).isEmpty()) {
-                if (System.nanoTime() - deadlineNs > 0) {
+                if (System.nanoTime() - askedNs > ASK_FEEDS_NS) {
+                    refusedIds = refused.get();
+                    askedNs = System.nanoTime();
+                }
+                if (refusedIds.contains(id) || System.nanoTime() - deadlineNs > 0) {
                     final CellConfig.Instrument of = cell.instrument(id);
                     missing.put(id, of == null ? "instrument " + id : of.symbol() + " of " + of.venue());
                     break;

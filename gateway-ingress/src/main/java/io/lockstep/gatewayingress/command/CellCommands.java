@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -208,6 +209,7 @@ final class CellCommands {
             try {
                 final String summary = new CellApply(commands, listed.cell(), timeoutNs, history)
                         .recordingIn(firstApply(call, commands))
+                        .skipping(() -> refused(call))
                         .withBots(listed.bots(), listed::startedBots)
                         .afterShards(listed::afterShards)
                         .afterStrategies(listed::finish)
@@ -223,6 +225,11 @@ final class CellCommands {
                 warn(call, Coverage::unserved);
                 throw e;
             }
+        }
+
+        private Set<Integer> refused(Dispatch.Call call) {
+            final Path file = call.cell().deploymentFile();
+            return file == null || parent.hasCellFile() ? Set.of() : Coverage.refused(Deployment.load(file));
         }
 
         private void warn(Dispatch.Call call, Function<Deployment, List<?>> check) {

@@ -8,9 +8,11 @@ import io.lockstep.gatewayingress.feed.FeedProcessStatus.Unserved;
 import io.lockstep.process.WaitLog;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -33,6 +35,9 @@ final class ExchangeSubscriptions implements AutoCloseable {
 
     /** The instruments that were opened together. Each group has its own connections. */
     private final List<FeedFactory.Opened> groups = new CopyOnWriteArrayList<>();
+
+    /** Why listed instruments were left out, by id. They are requested again, because an announced listing gets its rules later. */
+    private final Map<Integer, String> refused = new ConcurrentHashMap<>();
 
     private volatile CellSubscriptions.Wanted wanted;
     private volatile FeedConfig config;
@@ -97,7 +102,8 @@ final class ExchangeSubscriptions implements AutoCloseable {
             failures.onSuccess();
         } else if (!thread.isShutdown()) {
             failures.onFailure("no market data from " + exchange.title() + " for "
-                    + unserved.stream().map(Unserved::symbol).distinct().toList() + ": " + problem);
+                    + unserved.stream().map(Unserved::symbol).distinct().toList() + ": "
+                    + unserved.stream().map(Unserved::reason).distinct().collect(Collectors.joining("; ")));
         }
     }
 
@@ -129,6 +135,11 @@ final class ExchangeSubscriptions implements AutoCloseable {
             throw new IOException("source " + source + " does not serve " + keys + " from the same origin, " + origin);
         }
         final FeedFactory.Opened group = opener.open(config, source, keys);
+        keys.stream()
+                .map(InstrumentKey::instrumentId)
+                .filter(id -> !group.refused().containsKey(id))
+                .forEach(refused::remove);
+        group.refused().forEach((id, reason) -> refused.put(id, Refusals.PREFIX + reason));
         if (group.instruments().isEmpty()) {
             group.close();
             throw new IOException(notListed());
@@ -169,7 +180,10 @@ final class ExchangeSubscriptions implements AutoCloseable {
         return wanted.needed().stream()
                 .filter(key -> !served.contains(key.instrumentId()))
                 .map(key -> new Unserved(
-                        key.instrumentId(), key.symbol(), key.venue().name(), problem))
+                        key.instrumentId(),
+                        key.symbol(),
+                        key.venue().name(),
+                        refused.getOrDefault(key.instrumentId(), problem)))
                 .toList();
     }
 

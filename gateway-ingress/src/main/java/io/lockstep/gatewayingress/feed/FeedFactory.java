@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -31,12 +32,23 @@ public final class FeedFactory {
     private static final String FILE = "file:";
     private static final long HEARTBEAT_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** A feed with the instruments it found, as their rules say, and the core it speaks to. */
+    /**
+     * A feed with the instruments it found, as their rules say, and the core it speaks to.
+     *
+     * @param refused why listed instruments were left out, by instrument id
+     */
     public record Opened(
             Feed feed,
             List<FeedInstrument> instruments,
             FeedProtocol<?> protocol,
-            @Nullable EventLoopGroup group) implements AutoCloseable {
+            @Nullable EventLoopGroup group,
+            Map<Integer, String> refused)
+            implements AutoCloseable {
+        public Opened(
+                Feed feed, List<FeedInstrument> instruments, FeedProtocol<?> protocol, @Nullable EventLoopGroup group) {
+            this(feed, instruments, protocol, group, Map.of());
+        }
+
         @Override
         public void close() {
             CloseHelper.quietClose(feed);

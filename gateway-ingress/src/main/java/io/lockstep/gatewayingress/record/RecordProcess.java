@@ -19,8 +19,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.slf4j.Logger;
@@ -61,7 +63,13 @@ public final class RecordProcess implements WorkLoop.Worker, LiveListener {
                 open(source, market, hasRoom ? Units::withRoomIn : UnaryOperator.identity());
             }
             if (feeds.stream().allMatch(each -> each.instruments().isEmpty())) {
-                throw new IOException("none of the symbols is listed at " + String.join(", ", config.sources())
+                final String refused = feeds.stream()
+                        .flatMap(each -> each.refused().values().stream())
+                        .sorted()
+                        .collect(Collectors.joining("; "));
+                throw new IOException((refused.isEmpty()
+                                ? "none of the symbols is listed at " + String.join(", ", config.sources())
+                                : "none of the symbols is supported (" + refused + ")")
                         + ": check --symbols");
             }
         } catch (IOException | RuntimeException e) {
@@ -76,9 +84,13 @@ public final class RecordProcess implements WorkLoop.Worker, LiveListener {
         feeds.add(LiveFeeds.open(new LiveFeeds.Plan(
                 source, config.live(), keys, FeedSettings.STANDARD, _ -> market, this, bell, scale)));
         final List<FeedInstrument> listed = feeds.getLast().instruments();
+        final Map<Integer, String> refused = feeds.getLast().refused();
         keys.stream()
                 .filter(key -> listed.stream().noneMatch(each -> each.instrumentId() == key.instrumentId()))
-                .forEach(key -> LOG.warn("{} is not recorded, because {} does not list it", key.symbol(), key.venue()));
+                .forEach(key -> LOG.warn(
+                        "{} is not recorded, because {}",
+                        key.symbol(),
+                        refused.getOrDefault(key.instrumentId(), key.venue() + " does not list it")));
         LOG.info("recording {} instruments from {} into {}", listed.size(), source, config.to());
     }
 

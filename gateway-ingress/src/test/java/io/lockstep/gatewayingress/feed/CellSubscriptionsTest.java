@@ -123,6 +123,21 @@ final class CellSubscriptionsTest {
     }
 
     @Test
+    void shouldPublishTheOthersWhileOneInstrumentIsUnreadable() throws Exception {
+        final InstrumentKey announced = new InstrumentKey(3, Venue.BYBIT_SPOT, "NEWUSDT");
+        keys = List.of(announced, BYBIT);
+        responses.put("/v5", new Response(200, BYBIT_RULES.replace("[{", "[{\"symbol\":\"NEWUSDT\"},{")));
+        try (CellSubscriptions feed = subscribe(url)) {
+            awaitPublished(feed, BYBIT);
+            awaitReason(feed, announced, "unsupported trading rules: NEWUSDT has no tickSize");
+
+            responses.put("/v5", new Response(200, BYBIT_RULES.replace("BTC", "NEW")));
+            awaitPublished(feed, announced);
+            assertThat(feed.unserved()).isEmpty();
+        }
+    }
+
+    @Test
     void shouldOpenOtherExchangesWhileOneHangsAndAnotherRejects() throws Exception {
         responses.put("/v5", new Response(451, "{}"));
         try (CellSubscriptions feed = subscribe(url)) {

@@ -3,6 +3,7 @@ package io.lockstep.history.binance;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.lockstep.codecs.log.Side;
+import io.lockstep.codecs.log.Venue;
 import io.lockstep.history.cache.DataKind;
 import io.lockstep.history.cache.Row;
 import io.lockstep.history.cache.Series;
@@ -11,6 +12,7 @@ import io.lockstep.history.download.Http;
 import io.lockstep.history.download.Json;
 import io.lockstep.history.download.RateLimiter;
 import io.lockstep.history.download.RestSource;
+import io.lockstep.history.download.TickerList;
 import io.lockstep.history.download.UnavailableException;
 import io.lockstep.history.pairs.Ticker;
 import java.io.IOException;
@@ -159,23 +161,26 @@ final class BinanceApi implements RestSource.Api {
                 .path("symbols");
         final Map<String, JsonNode> days = Json.by("symbol", body("ticker/24hr", 80));
         final Map<String, JsonNode> quotes = Json.by("symbol", body("ticker/bookTicker", 5));
-        final List<Ticker> tickers = new ArrayList<>();
+        final TickerList tickers = new TickerList(isSpot ? Venue.BINANCE_SPOT : Venue.BINANCE_USDM, http.listener());
         for (final JsonNode each : Json.array(symbols)) {
             final JsonNode day = days.get(each.path("symbol").asText());
             final JsonNode quote = quotes.getOrDefault(each.path("symbol").asText(), MissingNode.getInstance());
             if (day != null && each.path("status").asText().equals("TRADING") && (isSpot || isLastingPerpetual(each))) {
-                tickers.add(new Ticker(
-                        each.path("baseAsset").asText(),
-                        each.path("quoteAsset").asText(),
-                        Json.positive(day.path("lastPrice")),
-                        Json.positive(quote.path("bidPrice")),
-                        Json.positive(quote.path("askPrice")),
-                        Json.positive(each.path("filters").findPath("tickSize")),
-                        Json.positive(day.path("openPrice")),
-                        Json.positive(day.path("quoteVolume"))));
+                tickers.add(
+                        each.path("symbol").asText(),
+                        "{\"symbols\":[" + each + "]}",
+                        () -> new Ticker(
+                                each.path("baseAsset").asText(),
+                                each.path("quoteAsset").asText(),
+                                Json.positive(day.path("lastPrice")),
+                                Json.positive(quote.path("bidPrice")),
+                                Json.positive(quote.path("askPrice")),
+                                Json.positive(each.path("filters").findPath("tickSize")),
+                                Json.positive(day.path("openPrice")),
+                                Json.positive(day.path("quoteVolume"))));
             }
         }
-        return tickers;
+        return tickers.tickers();
     }
 
     /** A perpetual's delivery date is in the year 2100 until its delisting is announced. */

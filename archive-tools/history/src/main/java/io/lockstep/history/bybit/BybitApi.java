@@ -1,6 +1,7 @@
 package io.lockstep.history.bybit;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.lockstep.codecs.log.Venue;
 import io.lockstep.history.cache.DataKind;
 import io.lockstep.history.cache.Row;
 import io.lockstep.history.cache.Series;
@@ -9,6 +10,7 @@ import io.lockstep.history.download.Http;
 import io.lockstep.history.download.Json;
 import io.lockstep.history.download.RateLimiter;
 import io.lockstep.history.download.RestSource;
+import io.lockstep.history.download.TickerList;
 import io.lockstep.history.download.UnavailableException;
 import io.lockstep.history.pairs.Ticker;
 import java.io.IOException;
@@ -123,7 +125,7 @@ final class BybitApi implements RestSource.Api {
         final String category = "?category=" + (isSpot ? "spot" : "linear");
         final Map<String, JsonNode> days =
                 Json.by("symbol", body(get("tickers" + category)).path("result").path("list"));
-        final List<Ticker> tickers = new ArrayList<>();
+        final TickerList tickers = new TickerList(isSpot ? Venue.BYBIT_SPOT : Venue.BYBIT_LINEAR, http.listener());
         for (final JsonNode each : instruments(category)) {
             final String base = each.path("baseCoin").asText();
             final String quote = each.path("quoteCoin").asText();
@@ -134,18 +136,21 @@ final class BybitApi implements RestSource.Api {
                     && each.path("status").asText().equals("Trading")
                     && each.path("deliveryTime").asLong() == 0
                     && CRYPTO_TYPES.contains(each.path("symbolType").asText(""))) {
-                tickers.add(new Ticker(
-                        base,
-                        quote,
-                        Json.positive(day.path("lastPrice")),
-                        Json.positive(day.path("bid1Price")),
-                        Json.positive(day.path("ask1Price")),
-                        Json.positive(each.path("priceFilter").path("tickSize")),
-                        Json.positive(day.path("prevPrice24h")),
-                        Json.positive(day.path("turnover24h"))));
+                tickers.add(
+                        each.path("symbol").asText(),
+                        "{\"retCode\":0,\"result\":{\"list\":[" + each + "]}}",
+                        () -> new Ticker(
+                                base,
+                                quote,
+                                Json.positive(day.path("lastPrice")),
+                                Json.positive(day.path("bid1Price")),
+                                Json.positive(day.path("ask1Price")),
+                                Json.positive(each.path("priceFilter").path("tickSize")),
+                                Json.positive(day.path("prevPrice24h")),
+                                Json.positive(day.path("turnover24h"))));
             }
         }
-        return tickers;
+        return tickers.tickers();
     }
 
     private Collection<JsonNode> instruments(String category) throws IOException {

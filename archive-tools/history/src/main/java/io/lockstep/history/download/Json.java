@@ -45,9 +45,13 @@ public final class Json {
                 BigDecimal.ZERO);
     }
 
+    public static boolean isDecimal(JsonNode value) {
+        return DECIMAL.matcher(value.asText()).matches();
+    }
+
     /** Venues send prices and quantities as strings. */
     public static BigDecimal decimal(JsonNode value) throws IOException {
-        if (!DECIMAL.matcher(value.asText()).matches()) {
+        if (!isDecimal(value)) {
             throw unexpected("a decimal number", value);
         }
         return new BigDecimal(value.asText());

@@ -2,6 +2,7 @@ package io.lockstep.history.okx;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lockstep.codecs.log.Side;
+import io.lockstep.codecs.log.Venue;
 import io.lockstep.history.cache.DataKind;
 import io.lockstep.history.cache.Row;
 import io.lockstep.history.cache.Series;
@@ -10,6 +11,7 @@ import io.lockstep.history.download.Http;
 import io.lockstep.history.download.Json;
 import io.lockstep.history.download.RateLimiter;
 import io.lockstep.history.download.RestSource;
+import io.lockstep.history.download.TickerList;
 import io.lockstep.history.download.UnavailableException;
 import io.lockstep.history.pairs.Ticker;
 import io.lockstep.marketfiles.events.Market;
@@ -162,7 +164,7 @@ final class OkxApi implements RestSource.Api {
     List<Ticker> tickers(boolean isSpot) throws IOException {
         final String type = "?instType=" + (isSpot ? "SPOT" : "SWAP");
         final Map<String, JsonNode> days = Json.by("instId", data(get("market/tickers" + type, 1)));
-        final List<Ticker> tickers = new ArrayList<>();
+        final TickerList tickers = new TickerList(isSpot ? Venue.OKX_SPOT : Venue.OKX_SWAP, http.listener());
         for (final JsonNode each : data(get("public/instruments" + type, 1))) {
             final String[] assets = each.path("instId").asText().split("-", -1);
             final JsonNode day = days.get(each.path("instId").asText());
@@ -172,20 +174,22 @@ final class OkxApi implements RestSource.Api {
                     && each.path("expTime").asLong() == 0
                     && CRYPTO_CATEGORIES.contains(each.path("instCategory").asText(""))
                     && (isSpot || each.path("ctType").asText().equals("linear"))) {
-                final double price = Json.positive(day.path("last"));
-                tickers.add(new Ticker(
-                        assets[0],
-                        assets[1],
-                        price,
-                        Json.positive(day.path("bidPx")),
-                        Json.positive(day.path("askPx")),
-                        Json.positive(each.path("tickSz")),
-                        Json.positive(day.path("open24h")),
-                        // A swap's volume is in the base asset.
-                        Json.positive(day.path("volCcy24h")) * (isSpot ? 1 : price)));
+                tickers.add(
+                        each.path("instId").asText(),
+                        "{\"code\":\"0\",\"data\":[" + each + "]}",
+                        () -> new Ticker(
+                                assets[0],
+                                assets[1],
+                                Json.positive(day.path("last")),
+                                Json.positive(day.path("bidPx")),
+                                Json.positive(day.path("askPx")),
+                                Json.positive(each.path("tickSz")),
+                                Json.positive(day.path("open24h")),
+                                // A swap's volume is in the base asset.
+                                Json.positive(day.path("volCcy24h")) * (isSpot ? 1 : Json.positive(day.path("last")))));
             }
         }
-        return tickers;
+        return tickers.tickers();
     }
 
     private static Side taker(JsonNode side) throws IOException {
@@ -206,8 +210,7 @@ final class OkxApi implements RestSource.Api {
                 final String id = each.path("instId").asText();
                 // Swaps that are announced but not yet open have no contract size.
                 if (series.isSpot()
-                        || (each.path("ctType").asText().equals("linear")
-                                && !each.path("ctVal").asText().isEmpty())) {
+                        || (each.path("ctType").asText().equals("linear") && Json.isDecimal(each.path("ctVal")))) {
                     bySymbol.put(
                             id.replaceFirst("-SWAP$", "").replace("-", ""),
                             new Listing(id, series.isSpot() ? BigDecimal.ONE : Json.decimal(each.path("ctVal"))));

@@ -19,6 +19,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class PairScannerTest {
     private static final Ticker ETH = new Ticker("ETH", "USDT", 20, 19, 21, 0.01, 10, 600);
 
+    private static final String BINANCE_RULES = """
+        'marginAsset':'USDT','filters':[{'filterType':'LOT_SIZE','stepSize':'1','minQty':'1','maxQty':'9'},
+        {'filterType':'PRICE_FILTER','tickSize':'0.01'}]""";
+    private static final String BYBIT_RULES = """
+        'contractType':'LinearPerpetual','settleCoin':'USDT','fundingInterval':480,'lotSizeFilter':{'qtyStep':'1'},
+        'priceFilter':{'tickSize':'0.01'}""";
+    private static final String OKX_RULES = """
+        'instType':'SWAP','uly':'#-USDT','settleCcy':'USDT','ctValCcy':'#','ctVal':'1000','ctMult':'1','tickSz':'0.01',
+        'lotSz':'1','minSz':'1','maxLmtSz':'9'""";
+
+    private final List<String> warnings = new ArrayList<>();
+
     @AutoClose
     private final VenueStandIn venue = new VenueStandIn("2025-02-10T12:30");
 
@@ -32,13 +44,13 @@ final class PairScannerTest {
     }
 
     private List<Ticker> select(String exchange, String rule) throws IOException {
-        return new PairScanner(HistorySettings.load(null, venue.settings(folder)), exchange, venue, _ -> {})
+        return new PairScanner(HistorySettings.load(null, venue.settings(folder)), exchange, venue, warnings::add)
                 .select(PairRule.parse(rule))
                 .pairs();
     }
 
     private void respondAsBinance() {
-        final String listed = "'quoteAsset':'USDT','filters':[{'stepSize':'1'},{'tickSize':'0.01'}],'status':";
+        final String listed = BINANCE_RULES + ",'quoteAsset':'USDT','status':";
         respond("exchangeInfo", """
             {'symbols':[{'symbol':'ETHUSDT','baseAsset':'ETH',%1$s'TRADING','contractType':'PERPETUAL'},
              {'symbol':'BTCUSDT','baseAsset':'BTC',%1$s'TRADING','contractType':'CURRENT_QUARTER'},
@@ -84,8 +96,8 @@ final class PairScannerTest {
     @Test
     void shouldConvertTheVolumeOfASwapAtOkx() throws IOException {
         respond("public/instruments", """
-            {'code':'0','data':[{'instId':'ETH-USDT-SWAP','state':'live','ctType':'linear','tickSz':'0.01'},
-             {'instId':'BTC-USDT-SWAP','state':'suspend','ctType':'linear','tickSz':'0.01'}]}""");
+            {'code':'0','data':[{'instId':'ETH-USDT-SWAP','state':'live','ctType':'linear',%s},
+             {'instId':'BTC-USDT-SWAP','state':'suspend','ctType':'linear','tickSz':'0.01'}]}""".formatted(OKX_RULES.replace("#", "ETH")));
         respond("market/tickers", """
             {'code':'0','data':[{'instId':'BTC-USDT-SWAP','last':'1','bidPx':'','askPx':'','open24h':'1','volCcy24h':'1'},
              {'instId':'ETH-USDT-SWAP','last':'20','bidPx':'19','askPx':'21','open24h':'10','volCcy24h':'30'}]}""");
@@ -97,9 +109,9 @@ final class PairScannerTest {
     void shouldReadAllPagesAtBybit() throws IOException {
         final String page = """
             {'retCode':0,'result':{'nextPageCursor':'%s','list':[{'symbol':'%s','baseCoin':'ETH','quoteCoin':'USDT',
-             'status':'Trading','priceFilter':{'tickSize':'0.01'}}]}}""";
-        respond("limit=1000$", page.formatted("first%3DA", "ETHUSDT-28MAR25"));
-        respond("cursor=first%3DA$", page.formatted("", "ETHUSDT"));
+             'status':'Trading',%s}]}}""";
+        respond("limit=1000$", page.formatted("first%3DA", "ETHUSDT-28MAR25", BYBIT_RULES));
+        respond("cursor=first%3DA$", page.formatted("", "ETHUSDT", BYBIT_RULES));
         respond("market/tickers", """
             {'retCode':0,'result':{'list':[{'symbol':'ETHUSDT','lastPrice':'20','bid1Price':'19','ask1Price':'21',
              'prevPrice24h':'10','turnover24h':'600'}]}}""");
@@ -128,13 +140,32 @@ final class PairScannerTest {
                 .contains("ETH");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        okx     | 'settleCcy':'USDC'        | is settled in USDC
+        okx     | 'ctVal':''                | has no ctVal
+        okx     | 'last':'x'                | expected a decimal number
+        bybit   | 'fundingInterval':0       | has a fundingInterval of zero
+        bybit   | 'turnover24h':'x'         | expected a decimal number
+        binance | 'filters':[]              | has no PRICE_FILTER.tickSize
+        binance | 'quoteVolume':'x'         | expected a decimal number
+        """)
+    void shouldLeaveOutAndNameAnUnreadablePair(String exchange, String field, String reason) throws IOException {
+        respondAs(exchange, field);
+
+        assertThat(select(exchange, "perpetual USDT")).map(Ticker::base).containsExactly("ETH");
+        assertThat(warnings).singleElement().asString().startsWith("XAU").contains(reason);
+    }
+
     /** Lists ETH, and XAU with further fields. Each row serves as both instrument and ticker. */
     private void respondAs(String exchange, String fields) {
         final String row = switch (exchange) {
-            case "okx" -> "'instId':'#-USDT-SWAP','state':'live','ctType':'linear','last':'1'";
-            case "bybit" -> "'symbol':'#USDT','baseCoin':'#','quoteCoin':'USDT','status':'Trading','lastPrice':'1'";
+            case "okx" -> "'instId':'#-USDT-SWAP','state':'live','ctType':'linear','last':'1'," + OKX_RULES;
+            case "bybit" ->
+                "'symbol':'#USDT','baseCoin':'#','quoteCoin':'USDT','status':'Trading','lastPrice':'1'," + BYBIT_RULES;
             default ->
-                "'symbol':'#USDT','baseAsset':'#','quoteAsset':'USDT','status':'TRADING','contractType':'PERPETUAL','lastPrice':'1'";
+                "'symbol':'#USDT','baseAsset':'#','quoteAsset':'USDT','status':'TRADING','contractType':'PERPETUAL','lastPrice':'1',"
+                        + BINANCE_RULES;
         };
         final String rows = "[{" + row.replace("#", "ETH") + "},{" + row.replace("#", "XAU") + "," + fields + "}]";
         if (exchange.equals("binance")) {

@@ -136,6 +136,7 @@ public final class BinanceFeed implements Feed {
         this.rules = new RulesWatch(
                 () -> rules.load(unknown),
                 closed -> rules.probe(closed, unknown),
+                rules.refusals(),
                 instruments,
                 settings.rulesRefreshNs(),
                 mailbox,

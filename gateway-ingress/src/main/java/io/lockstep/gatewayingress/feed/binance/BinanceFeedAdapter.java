@@ -47,7 +47,12 @@ public final class BinanceFeedAdapter implements FeedAdapter {
         final List<FeedInstrument> scaled = plan.scaled(instruments);
         final BinanceFeed feed = new BinanceFeed(
                 place, settings, rules, scaled, plan.settings(), plan.target().open(scaled), plan.listener(), unknown);
-        return new FeedFactory.Opened(feed, instruments, feed.protocol(), place.group());
+        return new FeedFactory.Opened(
+                feed,
+                instruments,
+                feed.protocol(),
+                place.group(),
+                rules.refusals().reasons());
     }
 
     @Override

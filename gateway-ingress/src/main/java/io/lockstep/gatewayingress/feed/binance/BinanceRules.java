@@ -5,6 +5,7 @@ import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FrameKind;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.gatewayingress.feed.LiveListener;
+import io.lockstep.gatewayingress.feed.Refusals;
 import io.lockstep.gatewayingress.feed.live.KeyedEndpoint;
 import io.lockstep.gatewayingress.feed.live.LiveSettings;
 import io.lockstep.gatewayingress.feed.live.LiveStream;
@@ -43,6 +44,7 @@ public final class BinanceRules {
     private final LiveSettings settings;
     private final List<InstrumentKey> keys;
     private final LiveListener listener;
+    private final Refusals refusals = new Refusals();
     private final DelistSchedule delistings = new DelistSchedule();
     private final Map<Venue, Integer> weights = new ConcurrentHashMap<>();
     private final Set<InstrumentKey> unlisted = ConcurrentHashMap.newKeySet();
@@ -95,13 +97,17 @@ public final class BinanceRules {
                     : USDM;
             try {
                 final byte[] body = venues.get(settings.hosts(venue).rest(), path);
-                found.addAll(ExchangeInfo.parse(venue, body, body.length, group, unknown));
+                found.addAll(ExchangeInfo.parse(venue, body, body.length, group, unknown, refusals));
             } catch (VenueBodies.BadRequestException e) {
                 LOG.debug("{} does not list all of {}: {}", venue, group, e.getMessage());
             }
         }
         found.replaceAll(each -> delistings.apply(each, System.currentTimeMillis()));
         return found;
+    }
+
+    Refusals refusals() {
+        return refusals;
     }
 
     /** How much weight of requests a market allows an address in a minute, as it said last; 0 for one that was not asked. */
@@ -140,10 +146,13 @@ public final class BinanceRules {
         weights.put(venue, RequestLimits.weightPerMinute(venue, body));
         final long nowNs = ProcessClock.epochNs();
         mailbox.put(() -> listener.onFrame(FrameKind.EXCHANGE_INFO, venue, "", body, nowNs));
-        final List<FeedInstrument> listed = ExchangeInfo.parse(venue, body, body.length, keys, unknown);
+        final List<FeedInstrument> listed = ExchangeInfo.parse(venue, body, body.length, keys, unknown, refusals);
+        final Set<Integer> refused = refusals.reasons().keySet();
         unlisted.removeIf(key -> key.venue() == venue);
         for (final InstrumentKey key : keys) {
-            if (key.venue() == venue && listed.stream().noneMatch(each -> each.instrumentId() == key.instrumentId())) {
+            if (key.venue() == venue
+                    && !refused.contains(key.instrumentId())
+                    && listed.stream().noneMatch(each -> each.instrumentId() == key.instrumentId())) {
                 LOG.error("{} is not listed at {}: it gets no market data", key.symbol(), venue);
                 unlisted.add(key);
             }

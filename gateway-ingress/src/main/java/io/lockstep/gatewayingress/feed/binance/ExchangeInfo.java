@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
+import io.lockstep.gatewayingress.feed.Refusals;
 import io.lockstep.gatewayingress.feed.protocol.FeedLimits;
 import io.lockstep.gatewayingress.feed.protocol.Json;
 import io.lockstep.gatewayingress.feed.protocol.RulesException;
@@ -38,6 +39,16 @@ public final class ExchangeInfo {
     public static List<FeedInstrument> parse(
             Venue venue, byte[] body, int length, List<InstrumentKey> wanted, UnknownFields unknown)
             throws RulesException {
+        final Refusals refusals = new Refusals();
+        final List<FeedInstrument> found = parse(venue, body, length, wanted, unknown, refusals);
+        refusals.requireNone();
+        return found;
+    }
+
+    /** Leaves out the instruments with unreadable rules, and adds them to {@code refusals}. */
+    public static List<FeedInstrument> parse(
+            Venue venue, byte[] body, int length, List<InstrumentKey> wanted, UnknownFields unknown, Refusals refusals)
+            throws RulesException {
         if (length > FeedLimits.EXCHANGE_INFO_BYTES) {
             throw new RulesException("an exchangeInfo of " + length + " bytes is too long");
         }
@@ -54,7 +65,9 @@ public final class ExchangeInfo {
         for (final InstrumentKey key : wanted) {
             final SymbolRules rules = listed.get(key.symbol());
             if (key.venue() == venue && rules != null) {
-                found.add(rules.toInstrument(key));
+                refusals.read(key, () -> rules.toInstrument(key)).ifPresent(found::add);
+            } else if (key.venue() == venue) {
+                refusals.onUnlisted(key);
             }
         }
         return found;
@@ -74,12 +87,12 @@ public final class ExchangeInfo {
             }
             hasSymbols = true;
             expect(json.currentToken() == JsonToken.START_ARRAY, "symbols is not an array");
-            while (json.nextToken() == JsonToken.START_OBJECT) {
+            while (Json.nextObject(json)) {
                 final SymbolRules rules = readSymbol(json, unknown);
-                expect(rules.symbol != null, "an entry of symbols has no symbol");
-                listed.put(rules.symbol, rules);
+                if (rules.symbol != null) {
+                    listed.put(rules.symbol, rules);
+                }
             }
-            expect(json.currentToken() == JsonToken.END_ARRAY, "an entry of symbols is not an object");
         }
         expect(hasSymbols, "there are no symbols");
         expect(json.nextToken() == null, "unexpected data after the JSON document");
@@ -105,7 +118,7 @@ public final class ExchangeInfo {
     }
 
     private static void readFilters(JsonParser json, SymbolRules rules, UnknownFields unknown) throws IOException {
-        while (json.nextToken() == JsonToken.START_OBJECT) {
+        while (Json.nextObject(json)) {
             final Map<String, String> filter = new HashMap<>();
             while (json.nextToken() == JsonToken.FIELD_NAME) {
                 final String name = json.currentName();
@@ -120,7 +133,6 @@ public final class ExchangeInfo {
             unknown.look(FeedFields.FILTER_TYPE, filter.getOrDefault("filterType", ""));
             rules.addFilter(filter);
         }
-        expect(json.currentToken() == JsonToken.END_ARRAY, "an entry of filters is not an object");
     }
 
     private static void expect(boolean isSo, String otherwise) throws RulesException {

@@ -13,12 +13,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads funding intervals from the body of USD-M's {@code /fapi/v1/fundingInfo}: hours, of the symbols that were adjusted.
  * The others have {@link FeedTerms#EIGHT_HOURS_NS}.
  */
 public final class FundingInfo {
+    private static final Logger LOG = LoggerFactory.getLogger(FundingInfo.class);
     private static final long MOST_HOURS = 24;
 
     private FundingInfo() {}
@@ -33,10 +36,9 @@ public final class FundingInfo {
         final Map<String, Long> hours = new HashMap<>();
         try (JsonParser json = Json.EXCHANGE_INFO.createParser(body)) {
             expect(json.nextToken() == JsonToken.START_ARRAY, "the body is not an array");
-            while (json.nextToken() == JsonToken.START_OBJECT) {
+            while (Json.nextObject(json)) {
                 readSymbol(json, hours, unknown);
             }
-            expect(json.currentToken() == JsonToken.END_ARRAY, "an entry is not an object");
         } catch (RulesException e) {
             throw e;
         } catch (IOException e) {
@@ -45,6 +47,13 @@ public final class FundingInfo {
         return instruments.stream()
                 .map(instrument -> {
                     final Long known = hours.get(instrument.symbol());
+                    if (known != null && (known <= 0 || known > MOST_HOURS)) {
+                        LOG.warn(
+                                "{} has no funding interval of 1 to {} hours, so 8 hours are assumed",
+                                instrument.symbol(),
+                                MOST_HOURS);
+                        return instrument;
+                    }
                     return known == null || instrument.terms().fundingIntervalNs() == 0
                             ? instrument
                             : instrument.withTerms(
@@ -70,8 +79,6 @@ public final class FundingInfo {
                 json.skipChildren();
             }
         }
-        expect(!symbol.isEmpty(), "an entry has no symbol");
-        expect(interval > 0 && interval <= MOST_HOURS, symbol + " has no interval of 1 to " + MOST_HOURS + " hours");
         hours.put(symbol, interval);
     }
 

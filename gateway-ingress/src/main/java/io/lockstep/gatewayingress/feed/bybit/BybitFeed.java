@@ -4,6 +4,7 @@ import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.gatewayingress.feed.MarketData;
+import io.lockstep.gatewayingress.feed.Refusals;
 import io.lockstep.gatewayingress.feed.SnapshotRequests;
 import io.lockstep.gatewayingress.feed.Symbols;
 import io.lockstep.gatewayingress.feed.live.LiveSettings;
@@ -34,14 +35,17 @@ final class BybitFeed implements SubscribedFeed.Api {
     }
 
     @Override
-    public List<FeedInstrument> rules(VenueBodies venues, LiveSettings settings, List<InstrumentKey> keys)
-            throws IOException {
+    public List<FeedInstrument> rules(
+            VenueBodies venues, LiveSettings settings, List<InstrumentKey> keys, Refusals refusals) throws IOException {
         final Map<Venue, List<byte[]>> bodies = new EnumMap<>(Venue.class);
-        final List<FeedInstrument> found = InstrumentsInfo.load(keys, (venue, path) -> {
-            final byte[] body = venues.get(settings.hosts(venue).rest(), path);
-            bodies.computeIfAbsent(venue, _ -> new ArrayList<>()).add(body);
-            return body;
-        });
+        final List<FeedInstrument> found = InstrumentsInfo.load(
+                keys,
+                (venue, path) -> {
+                    final byte[] body = venues.get(settings.hosts(venue).rest(), path);
+                    bodies.computeIfAbsent(venue, _ -> new ArrayList<>()).add(body);
+                    return body;
+                },
+                refusals);
         bodies.forEach(pages::accept);
         return found;
     }

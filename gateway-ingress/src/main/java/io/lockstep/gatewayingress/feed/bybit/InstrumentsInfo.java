@@ -9,6 +9,7 @@ import io.lockstep.gatewayingress.feed.FeedFilters;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FeedTerms;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
+import io.lockstep.gatewayingress.feed.Refusals;
 import io.lockstep.gatewayingress.feed.Symbols;
 import io.lockstep.gatewayingress.feed.protocol.FeedLimits;
 import io.lockstep.gatewayingress.feed.protocol.Json;
@@ -38,6 +39,15 @@ public final class InstrumentsInfo {
 
     /** The rules of those of the instruments that Bybit lists. */
     public static List<FeedInstrument> load(List<InstrumentKey> wanted, Source source) throws IOException {
+        final Refusals refusals = new Refusals();
+        final List<FeedInstrument> found = load(wanted, source, refusals);
+        refusals.requireNone();
+        return found;
+    }
+
+    /** Leaves out the instruments with unreadable rules, and adds them to {@code refusals}. */
+    public static List<FeedInstrument> load(List<InstrumentKey> wanted, Source source, Refusals refusals)
+            throws IOException {
         final Map<Venue, InstrumentsInfo> markets = new EnumMap<>(Venue.class);
         final List<FeedInstrument> found = new ArrayList<>();
         for (final InstrumentKey key : wanted) {
@@ -47,8 +57,11 @@ public final class InstrumentsInfo {
                 markets.put(key.venue(), market);
             }
             final Map<String, String> entry = market.bySymbol.get(key.symbol());
-            if (entry != null) {
-                found.add(instrument(key, new RuleFields(key.symbol(), entry)));
+            if (entry == null) {
+                refusals.onUnlisted(key);
+            } else {
+                refusals.read(key, () -> instrument(key, new RuleFields(key.symbol(), entry)))
+                        .ifPresent(found::add);
             }
         }
         return found;
@@ -58,13 +71,16 @@ public final class InstrumentsInfo {
     static List<FeedInstrument> parsePage(Venue venue, byte[] body, List<InstrumentKey> wanted) throws RulesException {
         final InstrumentsInfo page = new InstrumentsInfo();
         page.readPage(body);
+        final Refusals refusals = new Refusals();
         final List<FeedInstrument> found = new ArrayList<>();
         for (final InstrumentKey key : wanted) {
             final Map<String, String> entry = page.bySymbol.get(key.symbol());
             if (key.venue() == venue && entry != null) {
-                found.add(instrument(key, new RuleFields(key.symbol(), entry)));
+                refusals.read(key, () -> instrument(key, new RuleFields(key.symbol(), entry)))
+                        .ifPresent(found::add);
             }
         }
+        refusals.requireNone();
         return found;
     }
 
@@ -106,7 +122,7 @@ public final class InstrumentsInfo {
             if (value == JsonToken.START_OBJECT) {
                 flatten(json, fields);
             } else if (value == JsonToken.START_ARRAY && name.equals("list")) {
-                while (json.nextToken() == JsonToken.START_OBJECT) {
+                while (Json.nextObject(json)) {
                     final Map<String, String> entry = new HashMap<>();
                     flatten(json, entry);
                     bySymbol.put(entry.getOrDefault("symbol", ""), entry);

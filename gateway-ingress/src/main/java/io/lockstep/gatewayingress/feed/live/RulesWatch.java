@@ -3,6 +3,7 @@ package io.lockstep.gatewayingress.feed.live;
 import io.lockstep.codecs.log.InstrumentStatus;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
+import io.lockstep.gatewayingress.feed.Refusals;
 import io.lockstep.gatewayingress.feed.Units;
 import io.lockstep.process.net.Mailbox;
 import java.io.IOException;
@@ -36,6 +37,7 @@ public final class RulesWatch {
 
     private final Rules rules;
     private final Probe probe;
+    private final Refusals refusals;
     private final Mailbox mailbox;
     private final long periodNs;
     private final Consumer<FeedInstrument> changed;
@@ -47,16 +49,21 @@ public final class RulesWatch {
     private boolean wasDown;
     private boolean isSuspect;
 
-    /** @param instruments with the rules that are known already */
+    /**
+     * @param refusals is kept current by {@code rules}. A refused instrument keeps its last rules, because closing it would block its exits
+     * @param instruments with the rules that are known already
+     */
     public RulesWatch(
             Rules rules,
             Probe probe,
+            Refusals refusals,
             List<FeedInstrument> instruments,
             long periodNs,
             Mailbox mailbox,
             Consumer<FeedInstrument> changed) {
         this.rules = rules;
         this.probe = probe;
+        this.refusals = refusals;
         this.periodNs = periodNs;
         this.mailbox = mailbox;
         this.changed = changed;
@@ -159,8 +166,14 @@ public final class RulesWatch {
         isReading = false;
         final Map<Integer, FeedInstrument> listed = new HashMap<>();
         loaded.forEach(instrument -> listed.put(instrument.instrumentId(), instrument));
+        final Map<Integer, String> refused = refusals.reasons();
         for (final FeedInstrument old : List.copyOf(known.values())) {
-            update(old, listed.getOrDefault(old.instrumentId(), closed(old)));
+            final String reason = refused.get(old.instrumentId());
+            if (reason == null) {
+                update(old, listed.getOrDefault(old.instrumentId(), closed(old)));
+            } else {
+                LOG.warn("{} of {} keeps its last trading rules: {}", old.symbol(), old.venue(), reason);
+            }
         }
     }
 

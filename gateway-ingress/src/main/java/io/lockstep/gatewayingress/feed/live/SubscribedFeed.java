@@ -9,6 +9,7 @@ import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.gatewayingress.feed.LiveFeeds;
 import io.lockstep.gatewayingress.feed.LiveListener;
 import io.lockstep.gatewayingress.feed.MarketData;
+import io.lockstep.gatewayingress.feed.Refusals;
 import io.lockstep.gatewayingress.feed.SnapshotRequests;
 import io.lockstep.gatewayingress.feed.protocol.DropReason;
 import io.lockstep.gatewayingress.feed.protocol.FeedProtocol;
@@ -26,14 +27,16 @@ import java.util.concurrent.TimeUnit;
 public final class SubscribedFeed implements Feed {
     /** The exchange-specific part. */
     public interface Api {
-        /** The current trading rules of those of the instruments that are listed. */
-        List<FeedInstrument> rules(VenueBodies venues, LiveSettings settings, List<InstrumentKey> keys)
+        /** The current trading rules of those of the instruments that are listed and not refused. */
+        List<FeedInstrument> rules(
+                VenueBodies venues, LiveSettings settings, List<InstrumentKey> keys, Refusals refusals)
                 throws IOException;
 
         /** As {@link #rules}, but it may omit the funding intervals. */
-        default List<FeedInstrument> probe(VenueBodies venues, LiveSettings settings, List<InstrumentKey> keys)
+        default List<FeedInstrument> probe(
+                VenueBodies venues, LiveSettings settings, List<InstrumentKey> keys, Refusals refusals)
                 throws IOException {
-            return rules(venues, settings, keys);
+            return rules(venues, settings, keys, refusals);
         }
 
         FeedProtocol<?> protocol(
@@ -167,7 +170,8 @@ public final class SubscribedFeed implements Feed {
             LiveFeeds.Plan plan,
             LiveSettings settings,
             LiveStream.Place place,
-            List<FeedInstrument> instruments)
+            List<FeedInstrument> instruments,
+            Refusals refusals)
             throws IOException {
         this.api = api;
         listener = plan.listener();
@@ -178,8 +182,9 @@ public final class SubscribedFeed implements Feed {
                 plan.target().open(instruments),
                 id -> streams.forEach(stream -> stream.subscribeAgain(id)));
         rules = new RulesWatch(
-                () -> api.rules(place.venues(), settings, plan.keys()),
-                closed -> api.probe(place.venues(), settings, closed),
+                () -> api.rules(place.venues(), settings, plan.keys(), refusals),
+                closed -> api.probe(place.venues(), settings, closed, refusals),
+                refusals,
                 instruments,
                 settings.rulesRefreshNs(),
                 mailbox,
@@ -197,9 +202,10 @@ public final class SubscribedFeed implements Feed {
     /** Loads the trading rules, and creates a feed that connects with its first poll. */
     public static FeedFactory.Opened open(Api api, LiveFeeds.Plan plan, LiveSettings settings, LiveStream.Place place)
             throws IOException {
-        final List<FeedInstrument> instruments = api.rules(place.venues(), settings, plan.keys());
-        final SubscribedFeed feed = new SubscribedFeed(api, plan, settings, place, plan.scaled(instruments));
-        return new FeedFactory.Opened(feed, instruments, feed.protocol, place.group());
+        final Refusals refusals = new Refusals();
+        final List<FeedInstrument> instruments = api.rules(place.venues(), settings, plan.keys(), refusals);
+        final SubscribedFeed feed = new SubscribedFeed(api, plan, settings, place, plan.scaled(instruments), refusals);
+        return new FeedFactory.Opened(feed, instruments, feed.protocol, place.group(), refusals.reasons());
     }
 
     @Override

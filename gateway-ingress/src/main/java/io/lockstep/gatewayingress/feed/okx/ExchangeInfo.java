@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
+import io.lockstep.gatewayingress.feed.Refusals;
 import io.lockstep.gatewayingress.feed.protocol.FeedLimits;
 import io.lockstep.gatewayingress.feed.protocol.Json;
 import io.lockstep.gatewayingress.feed.protocol.RulesException;
@@ -26,6 +27,15 @@ public final class ExchangeInfo {
      */
     public static List<FeedInstrument> parse(Venue venue, byte[] body, int length, List<InstrumentKey> wanted)
             throws RulesException {
+        final Refusals refusals = new Refusals();
+        final List<FeedInstrument> found = parse(venue, body, length, wanted, refusals);
+        refusals.requireNone();
+        return found;
+    }
+
+    /** Leaves out the instruments with unreadable rules, and adds them to {@code refusals}. */
+    public static List<FeedInstrument> parse(
+            Venue venue, byte[] body, int length, List<InstrumentKey> wanted, Refusals refusals) throws RulesException {
         if (length > FeedLimits.EXCHANGE_INFO_BYTES) {
             throw new RulesException("a list of instruments of " + length + " bytes is too long");
         }
@@ -37,7 +47,9 @@ public final class ExchangeInfo {
         for (final InstrumentKey key : wanted) {
             final SymbolRules rules = listed.get(key.symbol());
             if (key.venue() == venue && rules != null) {
-                found.add(rules.toInstrument(key));
+                refusals.read(key, () -> rules.toInstrument(key)).ifPresent(found::add);
+            } else if (key.venue() == venue) {
+                refusals.onUnlisted(key);
             }
         }
         return found;
@@ -75,7 +87,7 @@ public final class ExchangeInfo {
     }
 
     private static void readEntries(JsonParser json, List<Map<String, String>> entries) throws IOException {
-        while (json.nextToken() == JsonToken.START_OBJECT) {
+        while (Json.nextObject(json)) {
             final Map<String, String> entry = new HashMap<>();
             while (json.nextToken() == JsonToken.FIELD_NAME) {
                 final String name = json.currentName();
@@ -87,7 +99,6 @@ public final class ExchangeInfo {
             }
             entries.add(entry);
         }
-        expect(json.currentToken() == JsonToken.END_ARRAY, "an entry is not an object");
     }
 
     private static void expect(boolean isSo, String otherwise) throws RulesException {

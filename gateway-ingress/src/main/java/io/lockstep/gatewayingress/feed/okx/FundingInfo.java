@@ -11,9 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads from the body of {@code /api/v5/public/funding-rate} how often a perpetual pays funding. */
 final class FundingInfo {
+    private static final Logger LOG = LoggerFactory.getLogger(FundingInfo.class);
+    private static final String UNKNOWN_INSTRUMENT = "\"51001\"";
     private static final String ATTACHED = "lockstepFunding";
     private static final long MOST_MS = TimeUnit.HOURS.toMillis(24);
 
@@ -24,7 +28,30 @@ final class FundingInfo {
      * @throws RulesException if the body makes no sense, or is of another instrument
      */
     static FeedInstrument apply(byte[] body, FeedInstrument instrument) throws RulesException {
-        final List<Map<String, String>> entries = ExchangeInfo.entries(body, body.length);
+        return apply(ExchangeInfo.entries(body, body.length), instrument);
+    }
+
+    /**
+     * As {@link #apply}, but an instrument without a readable interval keeps the usual one.
+     *
+     * @throws RulesException if the request failed for a reason other than the instrument, such as a rate limit
+     */
+    static FeedInstrument applyIfReadable(byte[] body, FeedInstrument instrument) throws RulesException {
+        final boolean isUnknown = new String(body, StandardCharsets.UTF_8).contains(UNKNOWN_INSTRUMENT);
+        final List<Map<String, String>> entries = isUnknown ? List.of() : ExchangeInfo.entries(body, body.length);
+        try {
+            return apply(entries, instrument);
+        } catch (RulesException e) {
+            LOG.warn(
+                    "{} has no readable funding interval, so 8 hours are assumed: {}",
+                    instrument.symbol(),
+                    e.getMessage());
+            return instrument;
+        }
+    }
+
+    private static FeedInstrument apply(List<Map<String, String>> entries, FeedInstrument instrument)
+            throws RulesException {
         if (entries.size() != 1
                 || !instrument.symbol().equals(entries.getFirst().get("instId"))) {
             throw new RulesException("invalid funding rate response for " + instrument.symbol());

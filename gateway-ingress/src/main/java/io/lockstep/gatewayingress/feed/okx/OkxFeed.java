@@ -4,6 +4,7 @@ import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.gatewayingress.feed.MarketData;
+import io.lockstep.gatewayingress.feed.Refusals;
 import io.lockstep.gatewayingress.feed.SnapshotRequests;
 import io.lockstep.gatewayingress.feed.live.LiveSettings;
 import io.lockstep.gatewayingress.feed.live.SubscribedFeed;
@@ -30,17 +31,18 @@ final class OkxFeed implements SubscribedFeed.Api {
     }
 
     @Override
-    public List<FeedInstrument> rules(VenueBodies venues, LiveSettings settings, List<InstrumentKey> keys)
-            throws IOException {
+    public List<FeedInstrument> rules(
+            VenueBodies venues, LiveSettings settings, List<InstrumentKey> keys, Refusals refusals) throws IOException {
         final List<FeedInstrument> found = new ArrayList<>();
         for (final Venue venue : markets(keys)) {
             final byte[] body = get(venues, settings.hosts(venue), INSTRUMENTS + Dialect.instType(venue));
             final boolean hasFunding = venue == Venue.OKX_SWAP;
             final List<FeedInstrument> listed = new ArrayList<>();
-            for (final FeedInstrument each : ExchangeInfo.parse(venue, body, body.length, keys)) {
+            for (final FeedInstrument each : ExchangeInfo.parse(venue, body, body.length, keys, refusals)) {
                 listed.add(
                         hasFunding
-                                ? FundingInfo.apply(get(venues, settings.hosts(venue), FUNDING + each.symbol()), each)
+                                ? FundingInfo.applyIfReadable(
+                                        get(venues, settings.hosts(venue), FUNDING + each.symbol()), each)
                                 : each);
             }
             pages.accept(venue, List.of(hasFunding ? FundingInfo.attach(body, listed) : body));
@@ -56,13 +58,13 @@ final class OkxFeed implements SubscribedFeed.Api {
     }
 
     @Override
-    public List<FeedInstrument> probe(VenueBodies venues, LiveSettings settings, List<InstrumentKey> keys)
-            throws IOException {
+    public List<FeedInstrument> probe(
+            VenueBodies venues, LiveSettings settings, List<InstrumentKey> keys, Refusals refusals) throws IOException {
         final List<FeedInstrument> found = new ArrayList<>();
         for (final Venue venue : markets(keys)) {
 
             final byte[] body = get(venues, settings.hosts(venue), INSTRUMENTS + Dialect.instType(venue));
-            found.addAll(ExchangeInfo.parse(venue, body, body.length, keys));
+            found.addAll(ExchangeInfo.parse(venue, body, body.length, keys, refusals));
         }
         return found;
     }

@@ -9,6 +9,7 @@ import io.lockstep.gatewayingress.feed.protocol.Decimals;
 import io.lockstep.gatewayingress.feed.protocol.FeedLimits;
 import io.lockstep.gatewayingress.feed.protocol.RuleFields;
 import io.lockstep.gatewayingress.feed.protocol.RulesException;
+import java.math.BigDecimal;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -21,7 +22,6 @@ import java.util.concurrent.TimeUnit;
  */
 final class SymbolRules {
     private static final int UNITS_EXPONENT = -8;
-    private static final long UNIT = 100_000_000;
 
     private final RuleFields fields;
 
@@ -93,7 +93,8 @@ final class SymbolRules {
                     "is settled in " + settled + ", which is not the settlement asset of its contract type");
         }
         if (!isSpot && !fields.text("ctValCcy").equals(asset(kind, !isInverse))) {
-            throw fields.failure("has contracts of " + fields.text("ctValCcy"));
+            throw fields.failure(
+                    "has contracts of " + fields.text("ctValCcy") + ", but its underlying is " + fields.text("uly"));
         }
         return new FeedTerms(
                 fields.text("state").equals("live") ? InstrumentStatus.TRADING : InstrumentStatus.CLOSED,
@@ -113,13 +114,14 @@ final class SymbolRules {
     private long contractUnits() throws RulesException {
         final long value = fields.positive("ctVal", UNITS_EXPONENT);
         final long multiplier = fields.positive("ctMult", UNITS_EXPONENT);
-        final long high = Math.multiplyHigh(value, multiplier);
-        final long product = value * multiplier;
-        if (high != 0 || product < 0 || product % UNIT != 0) {
+        try {
+            return BigDecimal.valueOf(value)
+                    .multiply(BigDecimal.valueOf(multiplier, -UNITS_EXPONENT))
+                    .longValueExact();
+        } catch (ArithmeticException _) {
             throw fields.failure(
                     "has an unsupported contract size: " + fields.text("ctVal") + " times " + fields.text("ctMult"));
         }
-        return product / UNIT;
     }
 
     private long expiryMs() throws RulesException {

@@ -1,6 +1,8 @@
 package io.lockstep.gatewayingress.feed.protocol;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
@@ -19,6 +21,19 @@ public final class Json {
     private static final int TEXT_CHARS = 1_024;
 
     private Json() {}
+
+    /** Advances to the next object in an array, past any other elements. Returns false at the end of the array. */
+    public static boolean nextObject(JsonParser json) throws IOException {
+        for (JsonToken token = json.nextToken();
+                token != null && token != JsonToken.END_ARRAY;
+                token = json.nextToken()) {
+            if (token == JsonToken.START_OBJECT) {
+                return true;
+            }
+            json.skipChildren();
+        }
+        return false;
+    }
 
     private static JsonFactory factory(int nesting, long bytes) {
         return JsonFactory.builder()

@@ -232,9 +232,6 @@ class ExchangeInfoTest {
         []                                | the body is not an object
         {}                                | there are no symbols
         {'symbols':{}}                    | symbols is not an array
-        {'symbols':[17]}                  | an entry of symbols is not an object
-        {'symbols':[{}]}                  | an entry of symbols has no symbol
-        {'symbols':[{'filters':[17]}]}    | an entry of filters is not an object
         {'a':[[[[[[[[[[[[[[[[[[[[[[       | EXCESSIVE
         """)
     void shouldSayWhatIsWrongWithABody(String body, String what) {

@@ -51,17 +51,21 @@ final class FundingInfoTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "",
+                "1",
                 "{}",
-                "[1]",
-                "[{}]",
-                "[{\"symbol\":\"BLZUSDT\"}]",
-                "[{\"symbol\":\"BLZUSDT\",\"fundingIntervalHours\":0}]",
-                "[{\"symbol\":\"BLZUSDT\",\"fundingIntervalHours\":25}]",
-                "[{\"symbol\":\"BLZUSDT\",\"fundingIntervalHours\":\"8\"}]",
-                "[{\"symbol\":\"BLZUSDT\",\"fundingIntervalHours\":8}",
-                "<html>"
+                "{\"symbol\":\"BLZUSDT\"}",
+                "{\"symbol\":\"BLZUSDT\",\"fundingIntervalHours\":0}",
+                "{\"symbol\":\"BLZUSDT\",\"fundingIntervalHours\":25}",
+                "{\"symbol\":\"BLZUSDT\",\"fundingIntervalHours\":\"8\"}"
             })
+    void shouldSkipAnUnreadableEntry(String entry) throws RulesException {
+        assertThat(apply("[" + entry + ",{\"symbol\":\"BTCUSDT\",\"fundingIntervalHours\":4}]"))
+                .extracting(instrument -> instrument.terms().fundingIntervalNs())
+                .containsExactly(TimeUnit.HOURS.toNanos(4), TimeUnit.HOURS.toNanos(8), 0L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "{}", "[{\"symbol\":\"BLZUSDT\",\"fundingIntervalHours\":8}", "<html>"})
     void shouldSayWhatIsNoFundingInfo(String body) {
         assertThatThrownBy(() -> apply(body)).isInstanceOf(RulesException.class).hasMessageContaining("fundingInfo");
     }

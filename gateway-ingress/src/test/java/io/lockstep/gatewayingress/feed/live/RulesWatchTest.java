@@ -8,6 +8,8 @@ import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FeedTerms;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
+import io.lockstep.gatewayingress.feed.Refusals;
+import io.lockstep.gatewayingress.feed.protocol.RulesException;
 import io.lockstep.process.net.Mailbox;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -26,8 +28,9 @@ final class RulesWatchTest {
     private final AtomicReference<List<FeedInstrument>> listed = new AtomicReference<>(List.of(withStep(1)));
     private final List<FeedInstrument> changed = new ArrayList<>();
     private final List<InstrumentKey> probed = new CopyOnWriteArrayList<>();
+    private final Refusals refusals = new Refusals();
     private final RulesWatch watch =
-            new RulesWatch(this::load, this::probe, List.of(withStep(1)), PERIOD_NS, mailbox, changed::add);
+            new RulesWatch(this::load, this::probe, refusals, List.of(withStep(1)), PERIOD_NS, mailbox, changed::add);
     private long nowNs = PERIOD_NS;
 
     private List<FeedInstrument> load() throws IOException {
@@ -81,6 +84,23 @@ final class RulesWatchTest {
         listed.set(List.of(finer));
         pass(PERIOD_NS);
         assertThat(changed).containsExactly(finer);
+    }
+
+    @Test
+    void shouldKeepTheLastRulesOfAnUnreadableInstrumentUntilItIsUnlisted() {
+        final InstrumentKey key = new InstrumentKey(3, Venue.BINANCE_USDM, "1000SHIBUSDT");
+        pass(0);
+        listed.set(List.of(withStep(1).withId(4)));
+        assertThat(refusals.read(key, () -> {
+                    throw new RulesException("1000SHIBUSDT has no baseAsset");
+                }))
+                .isEmpty();
+        pass(PERIOD_NS);
+        assertThat(changed).isEmpty();
+
+        refusals.onUnlisted(key);
+        pass(PERIOD_NS);
+        assertThat(changed).extracting(each -> each.terms().status()).containsExactly(InstrumentStatus.CLOSED);
     }
 
     private void closeMarket(long expiryNs) {

@@ -108,7 +108,6 @@ final class ExchangeInfoTest {
             []                                    | not an object
             {"code":"50011","msg":"x","data":[]}  | its code is 50011
             {"data":[]}                           | its code is missing
-            {"code":"0","data":[1]}               | an entry is not an object
             {"code":"0","data":[{                 | TRUNCATED
             """)
     void shouldRefuseWhatIsNoList(String body, String message) {
@@ -126,6 +125,19 @@ final class ExchangeInfoTest {
         assertThatThrownBy(() -> FundingInfo.apply(
                         body.replace("1744588800000", "1744574400000").getBytes(StandardCharsets.UTF_8), swap("", "")))
                 .hasMessageContaining("every 0 ms");
+    }
+
+    @Test
+    void shouldAssumeTheUsualFundingIntervalUnlessTheRequestFailed() throws IOException {
+        final FeedInstrument listed = swap("", "");
+        for (final String body :
+                List.of("{\"code\":\"51001\"}", "{\"code\":\"0\",\"data\":[{\"instId\":\"ETH-USDT-SWAP\"}]}")) {
+            assertThat(FundingInfo.applyIfReadable(body.getBytes(StandardCharsets.UTF_8), listed))
+                    .isEqualTo(listed);
+        }
+        assertThatThrownBy(() ->
+                        FundingInfo.applyIfReadable("{\"code\":\"50011\"}".getBytes(StandardCharsets.UTF_8), listed))
+                .hasMessageContaining("50011");
     }
 
     @Test

@@ -1,0 +1,52 @@
+package io.lockstep.gatewayingress.feed;
+
+import io.lockstep.gatewayingress.feed.protocol.RulesException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/** The instruments that an exchange lists with unreadable or unsupported rules, as of their latest reading. Thread-safe. */
+public final class Refusals {
+    /** Converts one entry of an exchange's list. */
+    @FunctionalInterface
+    public interface Entry {
+        FeedInstrument read() throws RulesException;
+    }
+
+    /** Precedes the reason in a feed's status. */
+    public static final String PREFIX = "unsupported trading rules: ";
+
+    private final Map<Integer, String> reasons = new ConcurrentSkipListMap<>();
+
+    /** Empty if the instrument is refused. */
+    public Optional<FeedInstrument> read(InstrumentKey key, Entry entry) {
+        try {
+            final FeedInstrument instrument = entry.read();
+            if (Units.withRoom(instrument).count(instrument) == null) {
+                throw new RulesException(key.symbol() + " has a price step or quantity step that is too large");
+            }
+            reasons.remove(key.instrumentId());
+            return Optional.of(instrument);
+        } catch (RulesException e) {
+            reasons.put(key.instrumentId(), String.valueOf(e.getMessage()));
+            return Optional.empty();
+        }
+    }
+
+    /** An instrument that is no longer listed is no longer refused. */
+    public void onUnlisted(InstrumentKey key) {
+        reasons.remove(key.instrumentId());
+    }
+
+    /** By instrument id. Each reason starts with the symbol. */
+    public Map<Integer, String> reasons() {
+        return Map.copyOf(reasons);
+    }
+
+    /** For callers that need all of their instruments. */
+    public void requireNone() throws RulesException {
+        if (!reasons.isEmpty()) {
+            throw new RulesException(String.join("; ", reasons.values()));
+        }
+    }
+}
