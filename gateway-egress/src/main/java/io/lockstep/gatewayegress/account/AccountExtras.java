@@ -62,6 +62,7 @@ final class AccountExtras implements LeaseExtras {
         watch = new AccountWatch(
                 gateway,
                 (ProtocolSession) session,
+                new UnusedItems(shards.values()),
                 refusals,
                 new AccountSurvey(accountId, cell, session, shards.values(), lostPositions),
                 books.outsideTrades(),

@@ -109,7 +109,8 @@ public final class AccountGateway implements OutboxListener, VenueSession.Listen
                 session, shards.values(), tradeReader, orders, doubts, settings.openOrdersEveryNs(), unmanaged);
         margins = new MarginReporter(session, reports);
         extras = new AccountExtras(accountId, settings.cell(), session, shards, reports, books, margins);
-        holdingsCheck = new HoldingsCheck(session, bookings::count, books, bookings::seen, bookings.holdings());
+        holdingsCheck = new HoldingsCheck(
+                session, new UnusedItems(shards.values()), bookings::count, books, bookings::seen, bookings.holdings());
         takeover = new Takeover(session, tradeReader, openOrders, books, holdingsCheck, this::onReconciled);
     }
 

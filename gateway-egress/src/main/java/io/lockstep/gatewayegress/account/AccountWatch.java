@@ -20,6 +20,7 @@ public final class AccountWatch {
 
     private final AccountGateway gateway;
     private final ProtocolSession session;
+    private final UnusedItems unused;
     private final Refusals refusals;
     private final AccountSurvey survey;
     private final OutsideTrades outsideTrades;
@@ -36,6 +37,7 @@ public final class AccountWatch {
     AccountWatch(
             AccountGateway gateway,
             ProtocolSession session,
+            UnusedItems unused,
             Refusals refusals,
             AccountSurvey survey,
             OutsideTrades outsideTrades,
@@ -43,6 +45,7 @@ public final class AccountWatch {
         this.missedFills = missedFills;
         this.gateway = gateway;
         this.session = session;
+        this.unused = unused;
         this.refusals = refusals;
         this.survey = survey;
         this.outsideTrades = outsideTrades;
@@ -61,7 +64,7 @@ public final class AccountWatch {
             if (nowNs >= rightsNs) {
                 session.review().keyRights(nowNs, this::onRights);
             } else {
-                session.balances(nowNs, this::onProbe);
+                session.balances(nowNs, unused, this::onProbe);
             }
         }
         if (!gateway.isTrading()) {
@@ -80,7 +83,7 @@ public final class AccountWatch {
             onProbe(answer);
             return;
         }
-        session.balances(nowNs, balances -> {
+        session.balances(nowNs, unused, balances -> {
             if (balances instanceof VenueAnswer.Ok && ++rightsFailures > TOLERATED_FAILURES) {
                 rights = null;
                 rightsNs = nowNs + RIGHTS_RETRY_NS;

@@ -56,7 +56,9 @@ final class FeeWallets {
         feeAssets.removeAll(Holdings.assets(shards));
         if (baseline != null) {
             for (final String asset : feeAssets) {
-                compare(asset, holdings.walletUnits(asset).subtract(baseline.walletUnits(asset)));
+                if (!holdings.skipped().contains(asset) && !baseline.skipped().contains(asset)) {
+                    compare(asset, holdings.walletUnits(asset).subtract(baseline.walletUnits(asset)));
+                }
             }
         }
         baseline = holdings;

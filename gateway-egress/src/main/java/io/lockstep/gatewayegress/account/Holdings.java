@@ -2,6 +2,7 @@ package io.lockstep.gatewayegress.account;
 
 import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.Skipping;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenuePosition;
@@ -14,16 +15,32 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** An account's wallets and positions as the venue reports them. What is not listed is zero. */
-record Holdings(List<VenueBalance> balances, List<VenuePosition> positions) {
+/**
+ * An account's wallets and positions as the venue reports them. What is neither listed nor skipped is zero.
+ *
+ * @param skipped the assets and symbols that were unreadable, none of which a shard uses
+ */
+record Holdings(List<VenueBalance> balances, List<VenuePosition> positions, Set<String> skipped) {
+    Holdings(List<VenueBalance> balances, List<VenuePosition> positions) {
+        this(balances, positions, Set.of());
+    }
 
-    static void query(long nowNs, VenueSession session, Consumer<VenueAnswer<Holdings>> then) {
-        session.balances(
+    static void query(long nowNs, VenueSession session, UnusedItems unused, Consumer<VenueAnswer<Holdings>> then) {
+        final Set<String> skipped = new TreeSet<>();
+        final Skipping skipping = (name, cause) -> {
+            skipped.add(name);
+            return unused.skips(name, cause);
+        };
+        final Consumer<Holdings> finish = holdings -> then.accept(
+                skipped.stream().anyMatch(unused::isUsed)
+                        ? new VenueAnswer.Unknown<>(
+                                "a shard that was added meanwhile uses one of the unreadable " + skipped)
+                        : new VenueAnswer.Ok<>(holdings));
+        final Consumer<List<VenueBalance>> queryPositions = balances -> session.positions(
                 nowNs,
-                VenueAnswer.onOk(
-                        balances -> session.positions(
-                                nowNs, VenueAnswer.map(positions -> new Holdings(balances, positions), then)),
-                        then));
+                skipping,
+                VenueAnswer.onOk(positions -> finish.accept(new Holdings(balances, positions, skipped)), then));
+        session.balances(nowNs, skipping, VenueAnswer.onOk(queryPositions, then));
     }
 
     /** Whether wallets and positions are the same; what is available of them changes with every price. */

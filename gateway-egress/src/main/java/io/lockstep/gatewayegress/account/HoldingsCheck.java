@@ -44,6 +44,7 @@ final class HoldingsCheck {
     private static final long GIVE_UP_NS = TimeUnit.SECONDS.toNanos(8);
 
     private final VenueSession session;
+    private final UnusedItems unused;
     private final LongSupplier booked;
     private final Books books;
     private final Consumer<Holdings> seen;
@@ -68,8 +69,15 @@ final class HoldingsCheck {
      * @param seen takes every answer
      * @param sink takes those that can be compared
      */
-    HoldingsCheck(VenueSession session, LongSupplier booked, Books books, Consumer<Holdings> seen, Sink sink) {
+    HoldingsCheck(
+            VenueSession session,
+            UnusedItems unused,
+            LongSupplier booked,
+            Books books,
+            Consumer<Holdings> seen,
+            Sink sink) {
         this.session = session;
+        this.unused = unused;
         this.booked = booked;
         this.books = books;
         this.seen = seen;
@@ -91,6 +99,7 @@ final class HoldingsCheck {
         Holdings.query(
                 nowNs,
                 session,
+                unused,
                 VenueAnswer.map(
                         holdings -> {
                             seen.accept(holdings);
@@ -171,7 +180,7 @@ final class HoldingsCheck {
     }
 
     private void ask(long nowNs, int ofRound, Consumer<Holdings> then) {
-        Holdings.query(nowNs, session, answer -> {
+        Holdings.query(nowNs, session, unused, answer -> {
             endReading(ofRound);
             if (ofRound == round && answer instanceof VenueAnswer.Ok<Holdings>(var holdings)) {
                 seen.accept(holdings);

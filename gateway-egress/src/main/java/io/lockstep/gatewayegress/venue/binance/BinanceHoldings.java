@@ -1,6 +1,7 @@
 package io.lockstep.gatewayegress.venue.binance;
 
 import io.lockstep.codecs.Decimals;
+import io.lockstep.gatewayegress.venue.Skipping;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Balances and positions, as Binance's two venues tell of them over REST. */
 final class BinanceHoldings {
@@ -16,46 +18,49 @@ final class BinanceHoldings {
     private BinanceHoldings() {}
 
     /** {@code GET /api/v3/account}: one document, with all balances in it. */
-    static List<VenueBalance> spotBalances(List<FlatJson> documents) throws IOException {
-        final FlatJson account = FlatJson.only(documents);
-        if (account.isEmptyArray("balances")) {
-            return List.of();
-        }
-        final List<VenueBalance> balances = new ArrayList<>();
-        int i = 0;
-        do {
-            final String p = "balances." + i + ".";
-            final long freeUnits = VenueBalance.units(account.text(p + "free"));
-            final BigInteger walletUnits = VenueBalance.exactUnits(account.text(p + "free"))
-                    .add(VenueBalance.exactUnits(account.text(p + "locked")));
-            balances.add(new VenueBalance(account.text(p + "asset"), walletUnits, freeUnits, time(account)));
-            i++;
-        } while (account.has("balances." + i + ".asset"));
-        return balances;
+    static List<VenueBalance> spotBalances(List<FlatJson> documents, Skipping skipping) throws IOException {
+        return FlatJson.only(documents)
+                .list("balances", (json, p) -> skipping.read(json.find(p + "asset"), () -> spotBalance(json, p)))
+                .stream()
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static VenueBalance spotBalance(FlatJson account, String p) throws IOException {
+        final long freeUnits = VenueBalance.units(account.text(p + "free"));
+        final BigInteger walletUnits = VenueBalance.exactUnits(account.text(p + "free"))
+                .add(VenueBalance.exactUnits(account.text(p + "locked")));
+        return new VenueBalance(account.text(p + "asset"), walletUnits, freeUnits, time(account));
     }
 
     /** {@code GET /fapi/v3/balance}: a document for each asset. */
-    static List<VenueBalance> usdmBalances(List<FlatJson> documents) throws IOException {
+    static List<VenueBalance> usdmBalances(List<FlatJson> documents, Skipping skipping) throws IOException {
         final List<VenueBalance> balances = new ArrayList<>();
         for (final FlatJson balance : documents) {
-            balances.add(new VenueBalance(
-                    balance.text("asset"),
-                    VenueBalance.exactUnits(balance.text("balance")),
-                    VenueBalance.units(balance.text("availableBalance")),
-                    time(balance)));
+            skipping.read(
+                            balance.find("asset"),
+                            () -> new VenueBalance(
+                                    balance.text("asset"),
+                                    VenueBalance.exactUnits(balance.text("balance")),
+                                    VenueBalance.units(balance.text("availableBalance")),
+                                    time(balance)))
+                    .ifPresent(balances::add);
         }
         return balances;
     }
 
     /** {@code GET /fapi/v3/positionRisk}: a document for each position. */
-    static List<VenuePosition> positions(List<FlatJson> documents) throws IOException {
+    static List<VenuePosition> positions(List<FlatJson> documents, Skipping skipping) throws IOException {
         final List<VenuePosition> positions = new ArrayList<>();
         for (final FlatJson position : documents) {
-            positions.add(new VenuePosition(
-                    position.text("symbol"),
-                    side(position.text("positionSide")),
-                    units(position.text("positionAmt")),
-                    time(position)));
+            skipping.read(
+                            position.find("symbol"),
+                            () -> new VenuePosition(
+                                    position.text("symbol"),
+                                    side(position.text("positionSide")),
+                                    units(position.text("positionAmt")),
+                                    time(position)))
+                    .ifPresent(positions::add);
         }
         return positions;
     }

@@ -5,6 +5,7 @@ import io.lockstep.gatewayegress.venue.AccountQueries;
 import io.lockstep.gatewayegress.venue.ListedOrder;
 import io.lockstep.gatewayegress.venue.MarginChange;
 import io.lockstep.gatewayegress.venue.PastOrder;
+import io.lockstep.gatewayegress.venue.Skipping;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
@@ -231,24 +232,55 @@ final class BinanceQueries implements AccountQueries {
 
     @Override
     public void balances(long nowNs, Consumer<VenueAnswer<List<VenueBalance>>> then) {
+        balances(nowNs, Skipping.NONE, then);
+    }
+
+    @Override
+    public void balances(long nowNs, Skipping skipping, Consumer<VenueAnswer<List<VenueBalance>>> then) {
         final Map<String, String> none = new LinkedHashMap<>();
         if (dialect == BinanceDialect.SPOT) {
             final String path = dialect.restPath() + "/account";
-            rest(nowNs, path, 20, none, BinanceFields.SPOT_ACCOUNT, then, BinanceHoldings::spotBalances);
+            rest(
+                    nowNs,
+                    path,
+                    20,
+                    none,
+                    BinanceFields.SPOT_ACCOUNT,
+                    then,
+                    documents -> BinanceHoldings.spotBalances(documents, skipping));
         } else {
             final String path = "/fapi/v3/balance";
-            rest(nowNs, path, 5, none, BinanceFields.USDM_BALANCE, then, BinanceHoldings::usdmBalances);
+            rest(
+                    nowNs,
+                    path,
+                    5,
+                    none,
+                    BinanceFields.USDM_BALANCE,
+                    then,
+                    documents -> BinanceHoldings.usdmBalances(documents, skipping));
         }
     }
 
     @Override
     public void positions(long nowNs, Consumer<VenueAnswer<List<VenuePosition>>> then) {
+        positions(nowNs, Skipping.NONE, then);
+    }
+
+    @Override
+    public void positions(long nowNs, Skipping skipping, Consumer<VenueAnswer<List<VenuePosition>>> then) {
         if (dialect == BinanceDialect.SPOT) {
             then.accept(new VenueAnswer.Ok<>(List.of()));
             return;
         }
         final String path = "/fapi/v3/positionRisk";
-        rest(nowNs, path, 5, new LinkedHashMap<>(), BinanceFields.POSITION, then, BinanceHoldings::positions);
+        rest(
+                nowNs,
+                path,
+                5,
+                new LinkedHashMap<>(),
+                BinanceFields.POSITION,
+                then,
+                documents -> BinanceHoldings.positions(documents, skipping));
     }
 
     @Override

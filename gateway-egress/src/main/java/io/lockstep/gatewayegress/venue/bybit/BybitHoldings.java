@@ -1,6 +1,7 @@
 package io.lockstep.gatewayegress.venue.bybit;
 
 import io.lockstep.codecs.venue.TextIds;
+import io.lockstep.gatewayegress.venue.Skipping;
 import io.lockstep.gatewayegress.venue.TradePayment;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
@@ -24,24 +25,36 @@ final class BybitHoldings {
     private BybitHoldings() {}
 
     /** Borrowed coins do not count. On spot, locked funds count as available, because no event reports their release. */
-    static List<VenueBalance> balances(FlatJson body, BybitDialect dialect) throws IOException {
-        return body.list("result.list.0.coin", (json, p) -> {
-            final BigDecimal wallet = VenueNumbers.decimal(json.text(p + "walletBalance"))
-                    .subtract(BybitDialect.amount(json, p + "spotBorrow"));
-            BigDecimal available = wallet.subtract(BybitDialect.amount(json, p + "locked"));
-            if (dialect == BybitDialect.LINEAR) {
-                available = available.add(BybitDialect.amount(json, p + "unrealisedPnl"));
-                for (final String used : List.of("totalPositionIM", "totalOrderIM")) {
-                    available = available.subtract(BybitDialect.amount(json, p + used));
-                }
+    static List<VenueBalance> balances(FlatJson body, BybitDialect dialect, Skipping skipping) throws IOException {
+        return body
+                .list(
+                        "result.list.0.coin",
+                        (json, p) -> skipping.read(json.find(p + "coin"), () -> balance(json, p, dialect)))
+                .stream()
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static VenueBalance balance(FlatJson json, String p, BybitDialect dialect) throws IOException {
+        final BigDecimal wallet = VenueNumbers.decimal(json.text(p + "walletBalance"))
+                .subtract(BybitDialect.amount(json, p + "spotBorrow"));
+        BigDecimal available = wallet.subtract(BybitDialect.amount(json, p + "locked"));
+        if (dialect == BybitDialect.LINEAR) {
+            available = available.add(BybitDialect.amount(json, p + "unrealisedPnl"));
+            for (final String used : List.of("totalPositionIM", "totalOrderIM")) {
+                available = available.subtract(BybitDialect.amount(json, p + used));
             }
-            final VenueBalance balance = new VenueBalance(
-                    json.text(p + "coin"),
-                    VenueBalance.exactUnits(wallet.toPlainString()),
-                    VenueBalance.units(available.max(BigDecimal.ZERO).toPlainString()),
-                    0);
-            return dialect == BybitDialect.SPOT ? balance.withAllAvailable() : balance;
-        });
+        }
+        final VenueBalance balance = new VenueBalance(
+                json.text(p + "coin"),
+                VenueBalance.exactUnits(wallet.toPlainString()),
+                VenueBalance.units(available.max(BigDecimal.ZERO).toPlainString()),
+                0);
+        return dialect == BybitDialect.SPOT ? balance.withAllAvailable() : balance;
+    }
+
+    static Optional<VenuePosition> position(FlatJson json, String p, Skipping skipping) throws IOException {
+        return skipping.read(json.find(p + "symbol"), () -> position(json, p)).flatMap(open -> open);
     }
 
     static Optional<VenuePosition> position(FlatJson json, String p) throws IOException {
@@ -55,11 +68,13 @@ final class BybitHoldings {
             case "2" -> VenuePosition.Side.SHORT;
             default -> throw new IOException("unknown positionIdx " + json.text(p + "positionIdx"));
         };
-        return Optional.of(new VenuePosition(
-                json.text(p + "symbol"),
-                side,
-                json.text(p + "side").equals("Sell") ? -units : units,
-                json.timeNs(p + "updatedTime")));
+        final long signedUnits = switch (json.text(p + "side")) {
+            case "Buy" -> units;
+            case "Sell" -> -units;
+            default -> throw new IOException("unknown side " + json.text(p + "side"));
+        };
+        return Optional.of(
+                new VenuePosition(json.text(p + "symbol"), side, signedUnits, json.timeNs(p + "updatedTime")));
     }
 
     /** The key does not rely on the rows of one transaction having different ids. */

@@ -5,6 +5,7 @@ import io.lockstep.gatewayegress.venue.AccountQueries;
 import io.lockstep.gatewayegress.venue.ListedOrder;
 import io.lockstep.gatewayegress.venue.MarginChange;
 import io.lockstep.gatewayegress.venue.PastOrder;
+import io.lockstep.gatewayegress.venue.Skipping;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
@@ -273,18 +274,32 @@ final class BybitQueries implements AccountQueries {
 
     @Override
     public void balances(long nowNs, Consumer<VenueAnswer<List<VenueBalance>>> then) {
+        balances(nowNs, Skipping.NONE, then);
+    }
+
+    @Override
+    public void balances(long nowNs, Skipping skipping, Consumer<VenueAnswer<List<VenueBalance>>> then) {
         session.get(
-                "account/wallet-balance", "accountType=UNIFIED", body -> BybitHoldings.balances(body, dialect), then);
+                "account/wallet-balance",
+                "accountType=UNIFIED",
+                body -> BybitHoldings.balances(body, dialect, skipping),
+                then);
     }
 
     @Override
     public void positions(long nowNs, Consumer<VenueAnswer<List<VenuePosition>>> then) {
+        positions(nowNs, Skipping.NONE, then);
+    }
+
+    @Override
+    public void positions(long nowNs, Skipping skipping, Consumer<VenueAnswer<List<VenuePosition>>> then) {
         final List<String> queries = shards.stream()
                 .filter(shard -> !shard.isSpot())
                 .map(shard -> "category=linear&limit=200&settleCoin=" + shard.settleAsset())
                 .distinct()
                 .toList();
-        new Pages<>(session, "position/list", BybitHoldings::position).read(queries, then);
+        new Pages<>(session, "position/list", (json, p) -> BybitHoldings.position(json, p, skipping))
+                .read(queries, then);
     }
 
     /** Bybit sets the mode by symbol; this is that of the first shard. */

@@ -1,13 +1,13 @@
 package io.lockstep.gatewayegress.venue.okx;
 
+import io.lockstep.gatewayegress.venue.Skipping;
 import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** OKX has no margin mode for an instrument: each order names one, and each mode has its own position. */
 final class MarginModes {
@@ -24,14 +24,20 @@ final class MarginModes {
     }
 
     /** Reads a list of all positions, and remembers their modes. */
-    List<VenuePosition> read(FlatJson body) throws IOException {
-        final List<VenuePosition> all = OkxHoldings.positions(body);
-        positions = IntStream.range(0, all.size())
-                .filter(i -> all.get(i).quantityUnits() != 0)
-                .mapToObj(i -> all.get(i).symbol() + body.optional("data." + i + ".mgnMode"))
-                .collect(Collectors.toSet());
+    List<VenuePosition> read(FlatJson body, Skipping skipping) throws IOException {
+        final Set<String> open = new HashSet<>();
+        final List<Optional<VenuePosition>> all = body.list(
+                "data",
+                (json, p) -> skipping.read(json.find(p + "instId"), () -> {
+                    final VenuePosition position = OkxHoldings.position(json, p);
+                    if (position.quantityUnits() != 0) {
+                        open.add(position.symbol() + json.optional(p + "mgnMode"));
+                    }
+                    return position;
+                }));
+        positions = open;
         hasReadPositions = true;
-        return all;
+        return all.stream().flatMap(Optional::stream).toList();
     }
 
     /** Until then, {@link #isIsolated} may not be the mode of an open position. */

@@ -1,5 +1,6 @@
 package io.lockstep.gatewayegress.venue.okx;
 
+import io.lockstep.gatewayegress.venue.Skipping;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
+import java.util.Optional;
 
 /** What the account has, as REST answers tell it. */
 final class OkxHoldings {
@@ -17,23 +19,25 @@ final class OkxHoldings {
      * {@code GET /api/v5/account/balance}: one account, with a list of its assets. On spot what open orders lock counts as
      * available: the venue does not say by itself when it is free again.
      */
-    static List<VenueBalance> balances(FlatJson body, boolean isSpot) throws IOException {
-        final List<VenueBalance> balances = body.list(
-                "data.0.details",
-                (json, p) -> new VenueBalance(
-                        json.text(p + "ccy"),
-                        VenueBalance.exactUnits(wallet(json, p)),
-                        VenueBalance.units(json.text(p + "availBal")),
-                        json.timeNs(p + "uTime")));
-        return isSpot ? balances.stream().map(VenueBalance::withAllAvailable).toList() : balances;
+    static List<VenueBalance> balances(FlatJson body, boolean isSpot, Skipping skipping) throws IOException {
+        return body
+                .list("data.0.details", (json, p) -> skipping.read(json.find(p + "ccy"), () -> balance(json, p)))
+                .stream()
+                .flatMap(Optional::stream)
+                .map(balance -> isSpot ? balance.withAllAvailable() : balance)
+                .toList();
     }
 
-    /** {@code GET /api/v5/account/positions}: in contracts. */
-    static List<VenuePosition> positions(FlatJson body) throws IOException {
-        return body.list("data", OkxHoldings::position);
+    private static VenueBalance balance(FlatJson json, String p) throws IOException {
+        return new VenueBalance(
+                json.text(p + "ccy"),
+                VenueBalance.exactUnits(wallet(json, p)),
+                VenueBalance.units(json.text(p + "availBal")),
+                json.timeNs(p + "uTime"));
     }
 
-    private static VenuePosition position(FlatJson json, String p) throws IOException {
+    /** An item of {@code GET /api/v5/account/positions}: in contracts. */
+    static VenuePosition position(FlatJson json, String p) throws IOException {
         final VenuePosition.Side side = side(json.text(p + "posSide"));
         final long units = VenueNumbers.units(json.text(p + "pos"));
         return new VenuePosition(

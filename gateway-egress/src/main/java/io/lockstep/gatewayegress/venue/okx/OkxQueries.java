@@ -5,6 +5,7 @@ import io.lockstep.gatewayegress.venue.AccountQueries;
 import io.lockstep.gatewayegress.venue.ListedOrder;
 import io.lockstep.gatewayegress.venue.MarginChange;
 import io.lockstep.gatewayegress.venue.PastOrder;
+import io.lockstep.gatewayegress.venue.Skipping;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
@@ -313,6 +314,11 @@ final class OkxQueries implements AccountQueries {
 
     @Override
     public void balances(long nowNs, Consumer<VenueAnswer<List<VenueBalance>>> then) {
+        balances(nowNs, Skipping.NONE, then);
+    }
+
+    @Override
+    public void balances(long nowNs, Skipping skipping, Consumer<VenueAnswer<List<VenueBalance>>> then) {
         final boolean isSpot = dialect == OkxDialect.SPOT;
         rest.get(
                 nowNs,
@@ -321,17 +327,29 @@ final class OkxQueries implements AccountQueries {
                 Map.of(),
                 OkxFields.BALANCE,
                 then,
-                body -> OkxHoldings.balances(body, isSpot));
+                body -> OkxHoldings.balances(body, isSpot, skipping));
     }
 
     @Override
     public void positions(long nowNs, Consumer<VenueAnswer<List<VenuePosition>>> then) {
+        positions(nowNs, Skipping.NONE, then);
+    }
+
+    @Override
+    public void positions(long nowNs, Skipping skipping, Consumer<VenueAnswer<List<VenuePosition>>> then) {
         if (dialect == OkxDialect.SPOT) {
             then.accept(new VenueAnswer.Ok<>(List.of()));
             return;
         }
         final Map<String, String> params = params("instType", dialect.name());
-        rest.get(nowNs, ACCOUNT + "positions", RARE, params, OkxFields.POSITION, then, modes::read);
+        rest.get(
+                nowNs,
+                ACCOUNT + "positions",
+                RARE,
+                params,
+                OkxFields.POSITION,
+                then,
+                body -> modes.read(body, skipping));
     }
 
     /** All there are, however many: lists are read to where they began. */

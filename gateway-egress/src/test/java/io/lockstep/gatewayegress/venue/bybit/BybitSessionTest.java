@@ -12,6 +12,8 @@ import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.codecs.venue.TextIds;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.DamagedItems;
+import io.lockstep.gatewayegress.venue.Skipping;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
@@ -24,6 +26,7 @@ import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -217,7 +220,7 @@ final class BybitSessionTest {
         final String body = list("{'coin':[{'coin':'USDT','walletBalance':'10','locked':'4'}]}")
                 .replace('\'', '"');
 
-        assertThat(BybitHoldings.balances(FlatJson.only(FlatJson.parse(body)), BybitDialect.SPOT))
+        assertThat(BybitHoldings.balances(FlatJson.only(FlatJson.parse(body)), BybitDialect.SPOT, Skipping.NONE))
                 .containsExactly(new VenueBalance("USDT", BigInteger.valueOf(10_00000000), 10_00000000, 4_00000000, 0));
     }
 
@@ -242,5 +245,33 @@ final class BybitSessionTest {
 
     private static String transaction(String type) {
         return "{'id':'1','type':'" + type + "','currency':'USDT','change':'1','transactionTime':'5'}";
+    }
+
+    @Test
+    void shouldConfineADamagedFieldToItsBalanceOrPosition() throws IOException {
+        DamagedItems.check(
+                (documents, skipping) ->
+                        BybitHoldings.balances(FlatJson.only(documents), BybitDialect.LINEAR, skipping),
+                list("{'coin':[ITEMS]}"),
+                "coin",
+                "walletBalance:2",
+                "spotBorrow:0",
+                "locked:0",
+                "unrealisedPnl:0",
+                "totalPositionIM:0",
+                "totalOrderIM:0");
+        DamagedItems.check(
+                (documents, skipping) ->
+                        FlatJson.only(documents)
+                                .list("result.list", (json, p) -> BybitHoldings.position(json, p, skipping))
+                                .stream()
+                                .flatMap(Optional::stream)
+                                .toList(),
+                list("ITEMS"),
+                "symbol",
+                "size:1",
+                "side:Sell",
+                "positionIdx:0",
+                "updatedTime:1");
     }
 }
