@@ -61,6 +61,8 @@ public record SettingsFile(Config content, List<String> missingIncludes) {
             limits.checkDepth(parsed.content);
         } catch (StackOverflowError _) {
             throw limits.tooDeep();
+        } catch (OutOfMemoryError _) {
+            throw limits.tooLargeForHeap();
         }
         if (parsed.isDeployment() && !missing.isEmpty()) {
             throw new ConfigException.Generic(missingIncludeMessage(file, missing.getFirst()));

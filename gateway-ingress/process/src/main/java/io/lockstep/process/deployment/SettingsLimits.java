@@ -57,6 +57,13 @@ final class SettingsLimits {
         }
     }
 
+    /** A file within the limits can still have millions of values. */
+    ConfigException tooLargeForHeap() {
+        return new ConfigException.Generic(root + " has too many values for a heap of "
+                + (Runtime.getRuntime().maxMemory() >> 20)
+                + " MiB: shorten it, or raise -Xmx in LOCKSTEP_JAVA_OPTIONS");
+    }
+
     ConfigException tooDeep() {
         return new ConfigException.Generic(root
                 + " is nested too deeply: a settings file with its includes may have at most " + MAX_DEPTH + " levels");
