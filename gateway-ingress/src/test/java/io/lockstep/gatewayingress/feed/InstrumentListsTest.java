@@ -6,6 +6,7 @@ import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.bybit.InstrumentsInfo;
 import io.lockstep.gatewayingress.feed.okx.ExchangeInfo;
 import io.lockstep.gatewayingress.feed.protocol.UnknownFields;
+import io.lockstep.services.ExtremeInstrument;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigDecimal;
@@ -17,9 +18,11 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each entry of an exchange's list is read or refused by name, whatever the other entries contain. */
 final class InstrumentListsTest {
@@ -47,27 +50,11 @@ final class InstrumentListsTest {
     private final Refusals refusals = new Refusals();
 
     private static String entry(Venue venue, String coin) {
-        final String entry = switch (venue) {
-            case OKX_SPOT, OKX_SWAP -> """
-                {'instType':'%s','instId':'#','uly':'@-USDT','baseCcy':'@','quoteCcy':'USDT','settleCcy':'USDT',
-                'ctVal':'1','ctMult':'1','ctValCcy':'@','ctType':'linear','expTime':'','tickSz':'0.01','lotSz':'0.1',
-                'minSz':'0.1','maxLmtSz':'100000000','state':'live'}""".formatted(venue == Venue.OKX_SPOT ? "SPOT" : "SWAP");
-            case BYBIT_SPOT, BYBIT_LINEAR -> """
-                {'symbol':'#','baseCoin':'@','quoteCoin':'USDT','settleCoin':'USDT','status':'Trading',
-                'contractType':'LinearPerpetual','fundingInterval':480,'deliveryTime':'0',
-                'priceFilter':{'tickSize':'0.01','minPrice':'0.01','maxPrice':'9000'},
-                'lotSizeFilter':{'basePrecision':'0.1','qtyStep':'0.1','minOrderQty':'0.1','maxOrderQty':'900',
-                'maxMktOrderQty':'90','maxMarketOrderQty':'90','minOrderAmt':'5','minNotionalValue':'5'}}""";
-            default -> """
-                {'symbol':'#','baseAsset':'@','quoteAsset':'USDT','marginAsset':'USDT','status':'TRADING',
-                'contractType':'PERPETUAL','deliveryDate':4133404800000,'pricePrecision':2,'quantityPrecision':1,
-                'filters':[{'filterType':'PRICE_FILTER','tickSize':'0.01','minPrice':'0.01','maxPrice':'9000'},
-                {'filterType':'LOT_SIZE','stepSize':'0.1','minQty':'0.1','maxQty':'900'},
-                {'filterType':'MARKET_LOT_SIZE','stepSize':'0.1','minQty':'0.1','maxQty':'90'},
-                {'filterType':'NOTIONAL','minNotional':'5','maxNotional':'9000'},
-                {'filterType':'PERCENT_PRICE','multiplierUp':'1.05','multiplierDown':'0.95'}]}""";
-        };
-        return entry.replace("\n", "").replace("#", coin + "USDT").replace("@", coin);
+        final ExtremeInstrument bitcoin = ExtremeInstrument.of(venue).getFirst();
+        return bitcoin.entry()
+                .replace(bitcoin.symbol(), coin + "USDT")
+                .replace("BTC", coin)
+                .replace('"', '\'');
     }
 
     private List<FeedInstrument> read(Venue venue, String body, List<String> symbols) throws IOException {
@@ -90,13 +77,8 @@ final class InstrumentListsTest {
 
     /** Reads an entry of the coin B between two good ones. */
     private List<FeedInstrument> readBetween(Venue venue, String entry) throws IOException {
-        final String envelope = switch (venue) {
-            case OKX_SPOT, OKX_SWAP -> "{'data':[%s],'code':'0'}";
-            case BYBIT_SPOT, BYBIT_LINEAR -> "{'result':{'list':[%s]},'retCode':0}";
-            default -> "{'symbols':[%s]}";
-        };
-        final String entries = String.join(",", entry(venue, "A"), entry, entry(venue, "C"));
-        return read(venue, envelope.formatted(entries).replace('\'', '"'), List.of("AUSDT", "BUSDT", "CUSDT"));
+        final String body = ExtremeInstrument.response(venue, List.of(entry(venue, "A"), entry, entry(venue, "C")));
+        return read(venue, body.replace('\'', '"'), List.of("AUSDT", "BUSDT", "CUSDT"));
     }
 
     @ParameterizedTest
@@ -124,30 +106,25 @@ final class InstrumentListsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "0.0001, 1, 0.1, 1",
-        "1000, 1, 0.00001, 0.01",
-        "100, 10, 0.00001, 1",
-        "1000000, 1, 0.000000001, 0.1",
-        "10000000, 1, 0.000000001, 0.1",
-        "10000000000, 1, 0.0000000000001, 1"
-    })
-    void shouldReadExtremeContracts(BigDecimal value, BigDecimal multiplier, BigDecimal tick, BigDecimal step)
-            throws IOException {
-        final String entry = entry(Venue.OKX_SWAP, "B")
-                .replace("'0.1'", "'" + step.toPlainString() + "'")
-                .replace("'tickSz':'0.01'", "'tickSz':'" + tick.toPlainString() + "'")
-                .replace("'ctVal':'1'", "'ctVal':'" + value.toPlainString() + "'")
-                .replace("'ctMult':'1'", "'ctMult':'" + multiplier + "'");
-        final FeedInstrument read =
-                Units.withRoomIn(readBetween(Venue.OKX_SWAP, entry).get(1));
+    @MethodSource("io.lockstep.services.ExtremeInstrument#all")
+    void shouldReadTheExtremes(ExtremeInstrument extreme) throws IOException {
+        final String body = ExtremeInstrument.response(extreme.venue(), List.of(extreme.entry()));
+        final FeedInstrument read = Units.withRoomIn(
+                read(extreme.venue(), body, List.of(extreme.symbol())).getFirst());
 
-        assertThat(BigDecimal.valueOf(read.terms().contractUnits(), 8))
-                .isEqualByComparingTo(value.multiply(multiplier));
+        assertThat(BigDecimal.valueOf(read.terms().contractUnits(), 8)).isEqualByComparingTo(extreme.contractSize());
         assertThat(BigDecimal.valueOf(read.priceStepTicks(), -read.priceExponent()))
-                .isEqualByComparingTo(tick);
+                .isEqualByComparingTo(extreme.tick());
         assertThat(BigDecimal.valueOf(read.quantityStepLots(), -read.quantityExponent()))
-                .isEqualByComparingTo(step);
+                .isEqualByComparingTo(extreme.step());
+    }
+
+    @Test
+    void shouldApplyAContractsMultiplier() throws IOException {
+        final String entry = entry(Venue.OKX_SWAP, "B").replace("'ctMult':'1'", "'ctMult':'100000'");
+
+        assertThat(readBetween(Venue.OKX_SWAP, entry).get(1).terms().contractUnits())
+                .isEqualTo(1_000 * FeedTerms.AMOUNTS);
     }
 
     @ParameterizedTest
