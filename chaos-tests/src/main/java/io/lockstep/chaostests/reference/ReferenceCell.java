@@ -123,9 +123,10 @@ public final class ReferenceCell {
                 "--param=capital=5000",
                 "--wallet=50000",
                 "--max-leverage=3",
-                "--exchange=binance:" + venue,
+                "--exchange=binance",
                 "--data-dir=../data",
                 "--base-port=" + basePort);
+        append("trading.exchange = \"binance:" + venue + '"'); // init would contact an address in its option
         append(features(basePort, venue));
         append(MARKET);
         append(Harness.REFERENCE.text());

@@ -63,16 +63,9 @@ final class KnownInstruments {
         return update(current, current);
     }
 
-    /** As {@link #update(List)}, but leaves out and reports the instruments that the paper venue cannot simulate. */
+    /** As {@link #update(List)}, but leaves out the instruments that the paper venue cannot simulate. */
     List<FeedInstrument> updateSupported(List<FeedInstrument> ofSource) throws IOException {
-        final List<FeedInstrument> supported = new ArrayList<>();
-        for (final FeedInstrument each : ofSource) {
-            problem(each)
-                    .ifPresentOrElse(
-                            problem -> LOG.error("{} is skipped: {}", each.symbol(), problem),
-                            () -> supported.add(each));
-        }
-        return update(supported, ofSource);
+        return update(ofSource.stream().filter(each -> problem(each).isEmpty()).toList(), ofSource);
     }
 
     /** Why the paper venue cannot list an instrument; empty if it can. */

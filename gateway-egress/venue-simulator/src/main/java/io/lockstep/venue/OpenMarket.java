@@ -50,6 +50,7 @@ final class OpenMarket implements AutoCloseable {
     private final VenueHandlers handlers;
     private final Player player;
     private final FaultPlan faults;
+    private final List<SkippedInstrument> skipped;
     private final ScheduledExecutorService checkpoints = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("venue-checkpoint").factory());
 
@@ -76,8 +77,9 @@ final class OpenMarket implements AutoCloseable {
             CloseHelper.quietCloseAll(feed, venue);
             throw e;
         }
+        skipped = feed == null ? List.of() : SkippedInstrument.of(config, feed);
+        skipped.forEach(each -> LOG.error("{} of {} is skipped: {}", each.symbol(), each.venue(), each.reason()));
         if (feed != null) {
-            feed.refused().values().forEach(reason -> LOG.error("an instrument is skipped: {}", reason));
             live.connect(new LivePlayer.Parts(feed, venue, handlers.marketStreams()));
         }
         final var _ = checkpoints.scheduleWithFixedDelay(this::advanceCheckpoint, 0, 1, TimeUnit.DAYS);
@@ -181,6 +183,10 @@ final class OpenMarket implements AutoCloseable {
 
     Player player() {
         return player;
+    }
+
+    List<SkippedInstrument> skipped() {
+        return skipped;
     }
 
     FaultPlan faults() {

@@ -28,10 +28,12 @@ record VenueStatus(
      * @param exchange empty for a single market that serves all protocols
      * @param problem why it is not open, or empty
      */
-    record MarketStatus(String exchange, String source, boolean open, String problem) {
+    record MarketStatus(String exchange, String source, boolean open, String problem, List<SkippedInstrument> skipped) {
         static MarketStatus of(MarketSlot slot) {
-            final boolean isOpen = slot.market() != null;
-            return new MarketStatus(slot.exchange(), slot.source(), isOpen, isOpen ? "" : slot.problem());
+            final OpenMarket market = slot.market();
+            return market == null
+                    ? new MarketStatus(slot.exchange(), slot.source(), false, slot.problem(), List.of())
+                    : new MarketStatus(slot.exchange(), slot.source(), true, "", market.skipped());
         }
     }
 

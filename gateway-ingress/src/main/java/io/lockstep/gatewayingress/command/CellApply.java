@@ -65,6 +65,7 @@ public final class CellApply {
     private List<String> bots = List.of();
     private IntSupplier startedBots = () -> 0;
     private Supplier<Set<Integer>> refused = Set::of;
+    private Set<Integer> refusedIds = Set.of();
     private Step afterShards = () -> {};
     private Step afterStrategies = () -> {};
     private ParameterSource parameters = strategy -> Optional.of(strategy.parameters());
@@ -176,8 +177,8 @@ public final class CellApply {
                 + (started + startedBots.getAsInt()) + " of them started now" + String.join("", notes);
         if (!missing.isEmpty()) {
             throw new IOException("no feed has defined " + String.join(", ", missing.values())
-                    + ", so its shards and strategies were skipped. Check that the venue still lists it, and the feed's log."
-                    + " Then apply again. The rest was " + applied);
+                    + ", so its shards and strategies were skipped. " + remedy() + ", and apply again. The rest was "
+                    + applied);
         }
         if (!unpriced.isEmpty()) {
             throw new IOException("skipped "
@@ -454,7 +455,6 @@ public final class CellApply {
     private void awaitInstruments() throws IOException {
         final long deadlineNs = System.nanoTime() + instrumentTimeoutNs;
         long askedNs = System.nanoTime();
-        Set<Integer> refusedIds = Set.of();
         for (CellConfig.Shard shard : cell.shards()) {
             final int id = shard.instrumentId();
             while (commands.query(queries -> queries.findInstrument(id)).isEmpty()) {
@@ -471,7 +471,17 @@ public final class CellApply {
             }
         }
         if (known().isEmpty() && !missing.isEmpty()) {
-            throw new IOException("no instrument is defined yet. Start the feed, which defines them, and apply again");
+            throw new IOException(
+                    refusedIds.isEmpty()
+                            ? "no instrument is defined yet. Start the feed, which defines them, and apply again"
+                            : "no feed has defined " + String.join(", ", missing.values())
+                                    + ", so nothing was applied. " + remedy() + ", and apply again");
         }
+    }
+
+    private String remedy() {
+        return refusedIds.containsAll(missing.keySet())
+                ? UnservedInstruments.REMEDY
+                : "Check the feed's log and that the venue still lists it";
     }
 }

@@ -209,7 +209,7 @@ final class CellCommands {
             try {
                 final String summary = new CellApply(commands, listed.cell(), timeoutNs, history)
                         .recordingIn(firstApply(call, commands))
-                        .skipping(() -> refused(call))
+                        .skipping(() -> refused(call, cell))
                         .withBots(listed.bots(), listed::startedBots)
                         .afterShards(listed::afterShards)
                         .afterStrategies(listed::finish)
@@ -222,14 +222,18 @@ final class CellCommands {
                 }
                 return summary;
             } catch (IOException e) {
-                warn(call, Coverage::unserved);
+                warn(call, deployment -> UnservedInstruments.query(deployment).lines());
                 throw e;
             }
         }
 
-        private Set<Integer> refused(Dispatch.Call call) {
+        private Set<Integer> refused(Dispatch.Call call, CellConfig cell) {
             final Path file = call.cell().deploymentFile();
-            return file == null || parent.hasCellFile() ? Set.of() : Coverage.refused(Deployment.load(file));
+            return file == null || parent.hasCellFile()
+                    ? Set.of()
+                    : UnservedInstruments.query(Deployment.load(file))
+                            .refused(cell.instruments())
+                            .keySet();
         }
 
         private void warn(Dispatch.Call call, Function<Deployment, List<?>> check) {

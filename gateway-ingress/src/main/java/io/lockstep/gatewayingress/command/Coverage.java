@@ -5,7 +5,6 @@ import com.typesafe.config.ConfigException;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.LiveFeeds;
-import io.lockstep.gatewayingress.feed.Refusals;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
@@ -13,19 +12,13 @@ import io.lockstep.process.deployment.ExchangeList;
 import io.lockstep.process.deployment.ListedAccounts;
 import io.lockstep.process.deployment.Mode;
 import io.lockstep.process.deployment.ProcessKind;
-import io.lockstep.process.status.StatusClient;
-import io.lockstep.process.status.StatusJson;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Finds the instruments of a deployment that have no feed or no account. */
 public final class Coverage {
@@ -39,54 +32,7 @@ public final class Coverage {
         }
     }
 
-    /** The part of a feed's status that lists what it does not publish; null from older releases. */
-    record FeedReport(@Nullable List<Unserved> unserved) {}
-
-    record Unserved(int instrument, String symbol, String venue, String reason) {}
-
     private Coverage() {}
-
-    /** A line for each instrument that none of the running feeds publishes. */
-    public static List<String> unserved(Deployment deployment) {
-        return unserved(feedStatuses(deployment));
-    }
-
-    /** The ids of the instruments that no running feed publishes, because their trading rules are unsupported. */
-    static Set<Integer> refused(Deployment deployment) {
-        return unservedByAll(feedStatuses(deployment))
-                .filter(each -> each.reason().startsWith(Refusals.PREFIX))
-                .map(Unserved::instrument)
-                .collect(Collectors.toSet());
-    }
-
-    private static List<String> feedStatuses(Deployment deployment) {
-        try (StatusClient http = new StatusClient(Duration.ofSeconds(3))) {
-            return http.pages(
-                    deployment.all(ProcessKind.FEED).stream()
-                            .map(DeployedProcess::status)
-                            .toList(),
-                    "/status");
-        }
-    }
-
-    /** @param statuses the feeds' own, as JSON */
-    public static List<String> unserved(List<String> statuses) {
-        return unservedByAll(statuses)
-                .map(each -> "no feed publishes " + each.symbol() + " of " + each.venue() + ": " + each.reason())
-                .toList();
-    }
-
-    private static Stream<Unserved> unservedByAll(List<String> statuses) {
-        final List<List<Unserved>> feeds = statuses.stream()
-                .flatMap(page -> StatusJson.read(page, FeedReport.class).stream())
-                .map(feed -> Objects.requireNonNullElse(feed.unserved(), List.<Unserved>of()))
-                .toList();
-        return feeds.stream()
-                .limit(1)
-                .flatMap(List::stream)
-                .filter(each -> feeds.stream()
-                        .allMatch(feed -> feed.stream().anyMatch(other -> other.instrument() == each.instrument())));
-    }
 
     /** Empty if the settings are invalid, or only other machines can resolve them. Their own checks report that. */
     public static List<Gap> gaps(Deployment deployment) {

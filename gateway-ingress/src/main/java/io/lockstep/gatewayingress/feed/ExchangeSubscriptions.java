@@ -28,6 +28,8 @@ import org.slf4j.LoggerFactory;
 final class ExchangeSubscriptions implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ExchangeSubscriptions.class);
 
+    private static final String WAITING = "waiting for the trading rules";
+
     private final Exchange exchange;
     private final CellSubscriptions.Opener opener;
     private final Consumer<CellSubscriptions.Change> changes;
@@ -36,12 +38,12 @@ final class ExchangeSubscriptions implements AutoCloseable {
     /** The instruments that were opened together. Each group has its own connections. */
     private final List<FeedFactory.Opened> groups = new CopyOnWriteArrayList<>();
 
-    /** Why listed instruments were left out, by id. They are requested again, because an announced listing gets its rules later. */
-    private final Map<Integer, String> refused = new ConcurrentHashMap<>();
+    /** Why the source's latest response left instruments out. They are requested again, because an announced listing gets its rules later. */
+    private final Map<InstrumentKey, String> leftOut = new ConcurrentHashMap<>();
 
     private volatile CellSubscriptions.Wanted wanted;
     private volatile FeedConfig config;
-    private volatile String problem = "waiting for the trading rules";
+    private volatile String problem = WAITING;
 
     /** Set by the first group, which also fixes the settings. */
     private volatile @Nullable MarketOrigin origin;
@@ -70,7 +72,7 @@ final class ExchangeSubscriptions implements AutoCloseable {
             return List.of();
         }
         final List<InstrumentKey> keys = wanted.needed();
-        final FeedFactory.Opened group = opener.open(config, played.get(), keys);
+        final FeedFactory.Opened group = request(played.get(), keys);
         origin = FeedOrigin.of(config, keys);
         replace(null, group);
         return keys;
@@ -96,7 +98,7 @@ final class ExchangeSubscriptions implements AutoCloseable {
         }
         dropReleased(watcher);
         Optional.ofNullable(watcher.check()).ifPresent(group -> replace(null, group));
-        problem = watcher.lastError().isEmpty() ? notListed() : watcher.lastError();
+        problem = watcher.lastError().isEmpty() ? WAITING : watcher.lastError();
         final List<Unserved> unserved = unserved();
         if (unserved.isEmpty()) {
             failures.onSuccess();
@@ -134,27 +136,35 @@ final class ExchangeSubscriptions implements AutoCloseable {
         if (hasOpened() && found != origin) {
             throw new IOException("source " + source + " does not serve " + keys + " from the same origin, " + origin);
         }
-        final FeedFactory.Opened group = opener.open(config, source, keys);
-        keys.stream()
-                .map(InstrumentKey::instrumentId)
-                .filter(id -> !group.refused().containsKey(id))
-                .forEach(refused::remove);
-        group.refused().forEach((id, reason) -> refused.put(id, Refusals.PREFIX + reason));
+        final FeedFactory.Opened group = request(source, keys);
         if (group.instruments().isEmpty()) {
             group.close();
-            throw new IOException(notListed());
+            throw new IOException(WAITING);
         }
         origin = found;
         return group;
     }
 
+    private FeedFactory.Opened request(String source, List<InstrumentKey> keys) throws IOException {
+        final FeedFactory.Opened group;
+        try {
+            group = opener.open(config, source, keys);
+        } catch (IOException | RuntimeException e) {
+            keys.forEach(leftOut::remove);
+            throw e;
+        }
+        final Map<InstrumentKey, String> reasons = group.leftOut(keys, notListed(source));
+        leftOut.putAll(reasons);
+        keys.stream().filter(key -> !reasons.containsKey(key)).forEach(leftOut::remove);
+        return group;
+    }
+
     /** An exchange may not list a market while it is closed, and a paper venue lists a new instrument only once it has reopened. */
-    private String notListed() {
-        final String source = config.sourceOf(exchange).orElse("");
+    private String notListed(String source) {
         return SyntheticSource.is(source) && !exchange.equals(VenueRegistry.DEFAULT)
                 ? "source " + source + " has no instruments of " + exchange.title() + ". Set feed.sources."
                         + exchange.name() + " to a paper venue's URL"
-                : "not yet listed by source " + source + ". If this lasts, check the instrument's symbol and venue";
+                : Refusals.UNLISTED + source + ". If this lasts, check the instrument's symbol and venue";
     }
 
     private void replace(FeedFactory.@Nullable Opened closed, FeedFactory.@Nullable Opened opened) {
@@ -180,10 +190,7 @@ final class ExchangeSubscriptions implements AutoCloseable {
         return wanted.needed().stream()
                 .filter(key -> !served.contains(key.instrumentId()))
                 .map(key -> new Unserved(
-                        key.instrumentId(),
-                        key.symbol(),
-                        key.venue().name(),
-                        refused.getOrDefault(key.instrumentId(), problem)))
+                        key.instrumentId(), key.symbol(), key.venue().name(), leftOut.getOrDefault(key, problem)))
                 .toList();
     }
 

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -47,6 +48,18 @@ public final class FeedFactory {
         public Opened(
                 Feed feed, List<FeedInstrument> instruments, FeedProtocol<?> protocol, @Nullable EventLoopGroup group) {
             this(feed, instruments, protocol, group, Map.of());
+        }
+
+        /** Why each of the requested instruments that it lacks was left out, in their order. */
+        public Map<InstrumentKey, String> leftOut(List<InstrumentKey> requested, String ifUnlisted) {
+            final Map<InstrumentKey, String> reasons = new LinkedHashMap<>();
+            for (final InstrumentKey key : requested) {
+                final String reason = refused.get(key.instrumentId());
+                if (instruments.stream().noneMatch(each -> each.instrumentId() == key.instrumentId())) {
+                    reasons.put(key, reason == null ? ifUnlisted : Refusals.PREFIX + reason);
+                }
+            }
+            return reasons;
         }
 
         @Override

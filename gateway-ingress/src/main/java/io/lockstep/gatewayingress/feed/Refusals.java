@@ -16,6 +16,9 @@ public final class Refusals {
     /** Precedes the reason in a feed's status. */
     public static final String PREFIX = "unsupported trading rules: ";
 
+    /** Precedes the source in a feed's status, if the source has responded without the instrument. */
+    public static final String UNLISTED = "not yet listed by source ";
+
     private final Map<Integer, String> reasons = new ConcurrentSkipListMap<>();
 
     /** Empty if the instrument is refused. */

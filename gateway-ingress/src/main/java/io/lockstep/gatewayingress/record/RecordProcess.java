@@ -1,11 +1,10 @@
 package io.lockstep.gatewayingress.record;
 
-import io.lockstep.codecs.log.FeedState;
-import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FeedFactory;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FrameKind;
+import io.lockstep.gatewayingress.feed.IgnoredMarketData;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.gatewayingress.feed.LiveFeeds;
 import io.lockstep.gatewayingress.feed.LiveListener;
@@ -19,10 +18,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.slf4j.Logger;
@@ -46,7 +43,7 @@ public final class RecordProcess implements WorkLoop.Worker, LiveListener {
 
     /** @throws IOException that says what is wrong with source or folder */
     public RecordProcess(RecordConfig config) throws IOException {
-        this(config, new Nowhere(), true);
+        this(config, new IgnoredMarketData(), true);
     }
 
     /** @param market is told what the frames mean */
@@ -59,19 +56,15 @@ public final class RecordProcess implements WorkLoop.Worker, LiveListener {
         this.config = config;
         recorder = new FrameRecorder(config.to());
         try {
+            final List<String> leftOut = new ArrayList<>();
             for (final String source : config.sources()) {
-                open(source, market, hasRoom ? Units::withRoomIn : UnaryOperator.identity());
+                leftOut.addAll(open(source, market, hasRoom ? Units::withRoomIn : UnaryOperator.identity()));
             }
             if (feeds.stream().allMatch(each -> each.instruments().isEmpty())) {
-                final String refused = feeds.stream()
-                        .flatMap(each -> each.refused().values().stream())
-                        .sorted()
-                        .collect(Collectors.joining("; "));
-                throw new IOException((refused.isEmpty()
-                                ? "none of the symbols is listed at " + String.join(", ", config.sources())
-                                : "none of the symbols is supported (" + refused + ")")
-                        + ": check --symbols");
+                throw new IOException(
+                        "none of the symbols can be recorded (" + String.join("; ", leftOut) + "): check --symbols");
             }
+            leftOut.forEach(each -> LOG.warn("not recording {}. Check --symbols", each));
         } catch (IOException | RuntimeException e) {
             CloseHelper.quietCloseAll(feeds);
             recorder.close();
@@ -79,19 +72,20 @@ public final class RecordProcess implements WorkLoop.Worker, LiveListener {
         }
     }
 
-    private void open(String source, MarketData market, UnaryOperator<FeedInstrument> scale) throws IOException {
+    /** Returns the instruments that were left out, each with its reason. */
+    private List<String> open(String source, MarketData market, UnaryOperator<FeedInstrument> scale)
+            throws IOException {
         final List<InstrumentKey> keys = config.symbolsOf(source);
         feeds.add(LiveFeeds.open(new LiveFeeds.Plan(
                 source, config.live(), keys, FeedSettings.STANDARD, _ -> market, this, bell, scale)));
-        final List<FeedInstrument> listed = feeds.getLast().instruments();
-        final Map<Integer, String> refused = feeds.getLast().refused();
-        keys.stream()
-                .filter(key -> listed.stream().noneMatch(each -> each.instrumentId() == key.instrumentId()))
-                .forEach(key -> LOG.warn(
-                        "{} is not recorded, because {}",
-                        key.symbol(),
-                        refused.getOrDefault(key.instrumentId(), key.venue() + " does not list it")));
-        LOG.info("recording {} instruments from {} into {}", listed.size(), source, config.to());
+        LOG.info(
+                "recording {} instruments from {} into {}",
+                feeds.getLast().instruments().size(),
+                source,
+                config.to());
+        return feeds.getLast().leftOut(keys, "not listed by source " + source).entrySet().stream()
+                .map(each -> each.getKey().symbol() + " of " + each.getKey().venue() + ": " + each.getValue())
+                .toList();
     }
 
     @Override
@@ -186,29 +180,5 @@ public final class RecordProcess implements WorkLoop.Worker, LiveListener {
             throw failure(e);
         }
         LOG.info("recorded {} frames in {}", recorder.frames(), config.to());
-    }
-
-    /** The protocol says what books are in sync; what is in them is of no interest here. */
-    private static final class Nowhere implements MarketData {
-        @Override
-        public void bestQuote(long timeNs, int id, long sequence, long bid, long bidLots, long ask, long askLots) {}
-
-        @Override
-        public void trade(long timeNs, int id, Side aggressor, long tradeId, long priceTicks, long quantityLots) {}
-
-        @Override
-        public void depthBegin(long timeNs, int id, long sequence, boolean isSnapshot) {}
-
-        @Override
-        public void depthLevel(Side side, long priceTicks, long quantityLots) {}
-
-        @Override
-        public void depthEnd() {}
-
-        @Override
-        public void mark(long timeNs, int id, long markTicks, long indexTicks, long ratePpb, long nextFundingNs) {}
-
-        @Override
-        public void feedState(int id, FeedState state) {}
     }
 }

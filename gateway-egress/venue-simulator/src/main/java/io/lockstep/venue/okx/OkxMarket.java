@@ -69,7 +69,9 @@ final class OkxMarket {
     static int contractExponent(FeedInstrument instrument) {
         final String units = Long.toString(instrument.terms().contractUnits());
         if (!units.matches("10*")) {
-            throw new IllegalArgumentException(instrument.symbol() + " has contracts of " + units + " x 10^-8");
+            throw new IllegalArgumentException(instrument.symbol() + " has contracts of "
+                    + Decimals.shortest(instrument.terms().contractUnits(), Decimals.MONEY_EXPONENT, 0) + " "
+                    + instrument.baseAsset() + ", but the paper venue simulates only powers of ten");
         }
         return Decimals.MONEY_EXPONENT + units.length() - 1;
     }

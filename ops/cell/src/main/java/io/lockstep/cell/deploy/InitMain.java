@@ -147,6 +147,9 @@ public final class InitMain implements Callable<Integer> {
             hosts = tunnel.resolve(new Layout(hosts, basePort), prompt);
             final Firm firm = create(directory.resolve("lockstep.conf"), directory.resolve("secrets"));
             KnownProjects.remember(firm.home());
+            if (strategy != null) {
+                PairCheck.lines(firm.home().file(), prompt.isTerminal()).forEach(lines);
+            }
             printNextSteps(firm);
             tunnel.printAdvice(lines);
             return 0;

@@ -12,9 +12,9 @@ import io.lockstep.codecs.Principals;
 import io.lockstep.gatewayingress.command.CellChanges;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.command.Commands;
-import io.lockstep.gatewayingress.command.Coverage;
 import io.lockstep.gatewayingress.command.OperatorConfig;
 import io.lockstep.gatewayingress.command.OperatorDesk;
+import io.lockstep.gatewayingress.command.UnservedInstruments;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
@@ -200,7 +200,8 @@ final class CellChecks {
     }
 
     void feeds() {
-        Coverage.unserved(deployment)
+        UnservedInstruments.query(deployment)
+                .lines()
                 .forEach(line -> findings.warn("instruments", line, "correct that, or remove the instrument"));
     }
 

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigException;
 import io.lockstep.archivetools.text.TextTable;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.gatewayingress.command.Coverage;
+import io.lockstep.gatewayingress.command.UnservedInstruments;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
@@ -80,10 +81,8 @@ public record CellStatus(
         final boolean processesReady =
                 leader.isPresent() && rows.stream().noneMatch(row -> row.state().isFaulty());
         final List<String> obstacles = leader.isPresent() ? trading.obstacles() : List.of();
-        final List<String> unserved = Coverage.unserved(rows.stream()
-                .filter(row -> row.kind().equals(ProcessKind.FEED.label()))
-                .map(row -> Objects.toString(row.status(), ""))
-                .toList());
+        final List<String> unserved =
+                new UnservedInstruments(statuses(rows, ProcessKind.FEED), statuses(rows, ProcessKind.VENUE)).lines();
         final VenueEnvironment mode = trading.environment().orElseGet(() -> configuredMode(deployment));
         return new CellStatus(
                 deployment.name(),
@@ -110,6 +109,13 @@ public record CellStatus(
                                 mode,
                                 "NO STRATEGY CAN TRADE: no leader responds. Unless the members are starting, start them with lockstep up"),
                 redundancy(deployment, rows));
+    }
+
+    private static List<String> statuses(List<Row> rows, ProcessKind kind) {
+        return rows.stream()
+                .filter(row -> row.kind().equals(kind.label()))
+                .map(row -> Objects.toString(row.status(), ""))
+                .toList();
     }
 
     private static Redundancy redundancy(Deployment deployment, List<Row> rows) {

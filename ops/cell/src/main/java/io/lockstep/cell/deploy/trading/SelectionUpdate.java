@@ -9,6 +9,7 @@ import io.lockstep.gatewayingress.command.Commands;
 import io.lockstep.gatewayingress.command.HistorySource;
 import io.lockstep.gatewayingress.command.PortfolioLegs;
 import io.lockstep.gatewayingress.command.SelectedPairs;
+import io.lockstep.gatewayingress.command.UnservedInstruments;
 import io.lockstep.history.pairs.PairRule;
 import io.lockstep.history.pairs.Ticker;
 import io.lockstep.process.VenueExposure;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
@@ -219,8 +221,11 @@ final class SelectionUpdate {
             return List.of();
         }
         final List<Integer> failed = new ArrayList<>();
+        final Map<Integer, String> refused = refused();
         for (final int id : ids) {
-            final String problem = tryDefining(list, List.of(id), TimeUnit.SECONDS.toNanos(1));
+            final String problem = refused.containsKey(id)
+                    ? refused.get(id)
+                    : tryDefining(list, List.of(id), TimeUnit.SECONDS.toNanos(1));
             if (!problem.isEmpty()) {
                 output.accept(list.strategy() + ": " + symbol(id) + " is skipped: " + problem);
                 failed.add(id);
@@ -229,13 +234,19 @@ final class SelectionUpdate {
         return failed;
     }
 
+    private Map<Integer, String> refused() {
+        return UnservedInstruments.query(deployment).refused(instruments().toList());
+    }
+
     private String tryDefining(AppliedPairList list, List<Integer> ids, long timeoutNs) {
         final CellConfig shards = new CellConfig(
                 added.values().stream().map(SelectionUpdate::instrument).toList(),
                 ids.stream().map(id -> list.shard(cell, id)).toList(),
                 List.of());
         try {
-            new CellApply(commands.desk(), shards, timeoutNs).apply();
+            new CellApply(commands.desk(), shards, timeoutNs)
+                    .skipping(() -> refused().keySet())
+                    .apply();
             return "";
         } catch (IOException e) {
             return String.valueOf(e.getMessage());

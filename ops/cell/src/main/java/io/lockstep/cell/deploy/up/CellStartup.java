@@ -4,13 +4,16 @@ import com.typesafe.config.ConfigException;
 import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.status.CellStatus;
 import io.lockstep.cell.deploy.status.ProcessProbe;
+import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.command.FirstApply;
+import io.lockstep.gatewayingress.command.UnservedInstruments;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.statemachine.headline.Headline;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -30,12 +33,16 @@ record CellStartup(Launcher launcher, UpOutput output) {
 
     private static final long BOT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(45);
 
-    /** @return whether the processes became ready before it was told to stop */
+    /** @return false if it was told to stop before the start had a result */
     boolean await(BooleanSupplier isStopping) {
         try (ProcessProbe client = new ProcessProbe(launcher.deployment())) {
             CellStatus status = awaitProcesses(client, isStopping);
             if (!status.processesReady()) {
-                return false;
+                if (isStopping.getAsBoolean()) {
+                    return false;
+                }
+                reportRefusals();
+                return true;
             }
             if (output.isQuiet() && !launcher.deployment().all(ProcessKind.EDGE).isEmpty()) {
                 output.progress(SignInMain.welcome(launcher.deployment()));
@@ -122,13 +129,14 @@ record CellStartup(Launcher launcher, UpOutput output) {
             // One request at a time, because the whole status would take processor time from the starting processes.
             for (final DeployedProcess process : launcher.deployment().local()) {
                 while (client.health(process).state().isFaulty()
+                        && !(process.kind() == ProcessKind.FEED && isEveryInstrumentRefused())
                         && !isStopping.getAsBoolean()
                         && System.nanoTime() - reportNs < 0) {
                     LockSupport.parkNanos(POLL_NS);
                 }
             }
             final CellStatus status = CellStatus.query(launcher.deployment(), client);
-            if (status.processesReady() || isStopping.getAsBoolean()) {
+            if (status.processesReady() || isStopping.getAsBoolean() || isEveryInstrumentRefused()) {
                 return status;
             }
             if (System.nanoTime() - reportNs > 0) {
@@ -141,6 +149,27 @@ record CellStartup(Launcher launcher, UpOutput output) {
             }
             LockSupport.parkNanos(POLL_NS);
         }
+    }
+
+    /** A feed without any instrument never becomes ready. */
+    private boolean isEveryInstrumentRefused() {
+        final UnservedInstruments unserved = UnservedInstruments.query(launcher.deployment());
+        if (unserved.lines().isEmpty()) {
+            return false;
+        }
+        try {
+            final List<CellConfig.Instrument> all =
+                    CellConfig.instruments(launcher.deployment().file());
+            return unserved.refused(all).size() == all.size();
+        } catch (ConfigException | IllegalArgumentException _) {
+            return false; // the feed reports an invalid file
+        }
+    }
+
+    private void reportRefusals() {
+        UnservedInstruments.query(launcher.deployment()).lines().forEach(output::print);
+        output.print("the cell has no instrument that it can trade. " + UnservedInstruments.REMEDY
+                + ", and run lockstep apply");
     }
 
     /**

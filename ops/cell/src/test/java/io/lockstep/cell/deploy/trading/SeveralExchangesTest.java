@@ -11,6 +11,7 @@ import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.command.Coverage;
+import io.lockstep.gatewayingress.command.UnservedInstruments;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ExchangeList;
@@ -73,12 +74,13 @@ final class SeveralExchangesTest {
 
     @Test
     void shouldDeriveAFeedAnAccountAndAPaperMarketForEachExchange() throws IOException {
-        assertThat(init(CARRY.replace("okx", "okx:http://127.0.0.1:9")).expect(0))
+        assertThat(init(CARRY).expect(0))
                 .contains(
                         "10000 USDT at each exchange",
                         "stake       2500 USDT",
                         "order       at most 5000 ",
                         "daily loss  at most 2000 ");
+        append("trading.exchange = \"binance,okx:http://127.0.0.1:9\"");
         assertThat(accounts()).isEqualTo("{1=BINANCE_USDM, 3=OKX_SWAP}");
         assertThat(section("feed").getString("sources.okx")).isEqualTo("okx:http://127.0.0.1:20100");
         assertThat(section("venue").getString("exchanges.binance.source")).isEqualTo("binance");
@@ -180,9 +182,10 @@ final class SeveralExchangesTest {
     void shouldReportOnlyWhatNoFeedPublishes() {
         final String lacking =
                 "{\"unserved\":[{\"instrument\":1,\"symbol\":\"X\",\"venue\":\"OKX_SWAP\",\"reason\":\"not listed\"}]}";
-        assertThat(Coverage.unserved(List.of("", lacking)))
+        assertThat(new UnservedInstruments(List.of("", lacking), List.of()).lines())
                 .containsExactly("no feed publishes X of OKX_SWAP: not listed");
-        assertThat(Coverage.unserved(List.of(lacking, "{}"))).isEmpty();
+        assertThat(new UnservedInstruments(List.of(lacking, "{}"), List.of()).lines())
+                .isEmpty();
     }
 
     @Test
