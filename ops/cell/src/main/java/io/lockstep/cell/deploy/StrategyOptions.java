@@ -91,7 +91,9 @@ final class StrategyOptions {
     StrategyTemplate resolve(Path file, Prompt prompt) throws IOException {
         final Map<String, Object> entry = entry(file, prompt);
         final ListedStrategy strategy = ListedStrategy.read(
-                "your-strategy",
+                entry.containsKey("bot") || entry.containsKey("jar")
+                        ? "your-strategy"
+                        : "s", // leaves room for any pair
                 ConfigFactory.parseMap(entry),
                 file,
                 freqtradeConfig == null ? List.of() : List.of(freqtradeConfig));
@@ -130,7 +132,7 @@ final class StrategyOptions {
                     .forEach(this::addDefault);
         }
         return new StrategyTemplate(
-                nameOf(strategy),
+                nameOf(strategy.at(exchanges.names()), quote),
                 entry,
                 exchanges.toString(),
                 isSynthetic,
@@ -239,13 +241,16 @@ final class StrategyOptions {
         return (absolute.startsWith(directory) ? directory.relativize(absolute) : absolute).toString();
     }
 
-    private static String nameOf(ListedStrategy strategy) {
+    private static String nameOf(ListedStrategy strategy, String quote) {
         final String name = switch (strategy) {
             case ListedStrategy.Bot python -> python.code().spec().name();
             case ListedStrategy.Jar java -> java.kind().name();
             case IncludedStrategy included -> included.kind().label().replace("market-", "");
         };
-        return name.substring(0, Math.min(name.length(), ListedStrategy.MAX_NAME_LENGTH));
+        final int maxLength = strategy instanceof IncludedStrategy included
+                ? included.maxNameLength(quote)
+                : ListedStrategy.MAX_NAME_LENGTH;
+        return name.substring(0, Math.min(name.length(), maxLength));
     }
 
     private static String choose(

@@ -106,6 +106,15 @@ public record IncludedStrategy(
                 .toList();
     }
 
+    /** The longest name with which the names of all copies fit. */
+    public int maxNameLength(String quote) {
+        final int longest = copies(quote).stream()
+                .mapToInt(copy -> copy.name().length())
+                .max()
+                .orElseThrow();
+        return StrategyDefinedEncoder.nameLength() - (longest - name.length());
+    }
+
     private Copy copy(String suffix, List<Pair> legs) {
         final String full = name + "-" + suffix.toLowerCase(Locale.ROOT);
         if (full.length() > StrategyDefinedEncoder.nameLength()) {

@@ -33,16 +33,15 @@ record CellStartup(Launcher launcher, UpOutput output) {
 
     private static final long BOT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(45);
 
-    /** @return false if it was told to stop before the start had a result */
+    /** @return whether the processes became ready before it was told to stop */
     boolean await(BooleanSupplier isStopping) {
         try (ProcessProbe client = new ProcessProbe(launcher.deployment())) {
             CellStatus status = awaitProcesses(client, isStopping);
             if (!status.processesReady()) {
-                if (isStopping.getAsBoolean()) {
-                    return false;
+                if (!isStopping.getAsBoolean()) {
+                    reportRefusals();
                 }
-                reportRefusals();
-                return true;
+                return false;
             }
             if (output.isQuiet() && !launcher.deployment().all(ProcessKind.EDGE).isEmpty()) {
                 output.progress(SignInMain.welcome(launcher.deployment()));

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.ShutdownSignalBarrier;
 import org.jspecify.annotations.Nullable;
@@ -212,7 +213,8 @@ public final class UpMain extends DeploymentCommand {
         print("waiting for all machines. Ctrl-C ends the wait, and the services keep running");
         final long deadlineNs = System.nanoTime() + SYSTEMD_TIMEOUT.toNanos();
         for (final Launcher launcher : launchers) {
-            if (!new CellStartup(launcher, outputOf(launcher)).await(() -> System.nanoTime() - deadlineNs > 0)) {
+            final BooleanSupplier isLate = () -> System.nanoTime() - deadlineNs > 0;
+            if (!new CellStartup(launcher, outputOf(launcher)).await(isLate) && isLate.getAsBoolean()) {
                 print("the cell is not ready yet. Run this command again once all machines are started");
             }
         }
@@ -225,12 +227,15 @@ public final class UpMain extends DeploymentCommand {
         try (ShutdownSignalBarrier _ = new ShutdownSignalBarrier(() -> isStopping.set(true));
                 Closeable _ = () -> CloseHelper.closeAll(supervisors)) {
             final List<Thread> startups = new ArrayList<>();
+            final AtomicBoolean isUnready = new AtomicBoolean();
             for (final Launcher launcher : launchers) {
                 final UpOutput output = outputOf(launcher);
                 supervisors.add(new Supervisor(launcher, separateRunner.isSet(), output));
-                startups.add(Thread.ofPlatform()
-                        .daemon()
-                        .start(() -> new CellStartup(launcher, output).await(isStopping::get)));
+                startups.add(Thread.ofPlatform().daemon().start(() -> {
+                    if (!new CellStartup(launcher, output).await(isStopping::get)) {
+                        isUnready.set(true);
+                    }
+                }));
             }
             if (isAtTerminal()) {
                 print(
@@ -241,7 +246,11 @@ public final class UpMain extends DeploymentCommand {
             while (!isStopping.get() && !watch.isReplaced() && pollAll(supervisors)) {
                 isAwaited = isAwaited
                         && !reportsStart(
-                                launchers, supervisors, startups, Duration.ofNanos(System.nanoTime() - startNs));
+                                launchers,
+                                supervisors,
+                                startups,
+                                isUnready,
+                                Duration.ofNanos(System.nanoTime() - startNs));
                 LockSupport.parkNanos(POLL_NS);
             }
             if (isAtTerminal()) {
@@ -267,7 +276,11 @@ public final class UpMain extends DeploymentCommand {
 
     /** Lets {@code up --detach} return, if the start has a result. */
     private boolean reportsStart(
-            List<Launcher> launchers, List<Supervisor> supervisors, List<Thread> startups, Duration waited) {
+            List<Launcher> launchers,
+            List<Supervisor> supervisors,
+            List<Thread> startups,
+            AtomicBoolean isUnready,
+            Duration waited) {
         final List<String> others = launchers.stream()
                 .flatMap(each -> new LocalCell(each.deployment()).otherHosts().stream())
                 .distinct()
@@ -280,7 +293,7 @@ public final class UpMain extends DeploymentCommand {
             }
             print("the cell is not ready yet. It also needs lockstep up on " + String.join(", ", others));
         }
-        print(BackgroundUp.result(!hasFailed));
+        print(BackgroundUp.result(!hasFailed && !isUnready.get()));
         return true;
     }
 

@@ -178,6 +178,14 @@ final class SeveralExchangesTest {
         assertThat(section("feed").getString("sources.bybit")).isEqualTo("bybit");
     }
 
+    @ParameterizedTest
+    @CsvSource({"1000PEPE, momentum", "1000000BABYDOGE, mom"})
+    void shouldChooseANameThatLeavesRoomForTheCoin(String coin, String name) {
+        assertThat(init("--strategy=momentum --exchange=binance --pairs=" + coin + "/USDT:USDT")
+                        .expect(0))
+                .contains("strategy    " + name + " on " + coin);
+    }
+
     @Test
     void shouldReportOnlyWhatNoFeedPublishes() {
         final String lacking =
