@@ -141,7 +141,11 @@ final class MissedTransfers implements BookingReader.Source {
         session.transferHistory(nowNs, fromNs - 2 * SLACK_NS, answer -> {
             if (ofGeneration == generation && answer instanceof VenueAnswer.Ok<List<VenueTransfer>>(var history)) {
                 final List<VenueTransfer> missed = new ArrayList<>(history);
-                coverage.streamed.forEach(event -> removeMatch(missed, event));
+                final List<VenueTransfer> unmatched = new ArrayList<>(coverage.streamed);
+                unmatched.removeIf(event -> removeMatch(missed, event, true));
+                // The history need not have a later event, which would then take the place of another transfer.
+                unmatched.removeIf(event -> event.venueTimeNs() > gapEndNs);
+                unmatched.forEach(event -> removeMatch(missed, event, false));
                 missed.removeIf(each -> each.venueTimeNs() < fromNs || each.venueTimeNs() > gapEndNs);
                 closeGap();
                 then.accept(new VenueAnswer.Ok<>(List.copyOf(missed)));
@@ -156,16 +160,18 @@ final class MissedTransfers implements BookingReader.Source {
         });
     }
 
-    /** The amounts may differ by a withdrawal's fee. */
-    private static void removeMatch(List<VenueTransfer> history, VenueTransfer event) {
+    /** @param isExact false accepts another amount, because that of a withdrawal may differ by its fee */
+    private static boolean removeMatch(List<VenueTransfer> history, VenueTransfer event, boolean isExact) {
         final ToLongFunction<VenueTransfer> distanceNs = each -> Math.abs(each.venueTimeNs() - event.venueTimeNs());
-        history.stream()
+        return history.stream()
                 .filter(each -> each.asset().equals(event.asset())
-                        && (each.amountUnits() > 0) == (event.amountUnits() > 0)
+                        && (isExact
+                                ? each.amountUnits() == event.amountUnits()
+                                : (each.amountUnits() > 0) == (event.amountUnits() > 0))
                         && distanceNs.applyAsLong(each) <= SLACK_NS)
-                .min(Comparator.<VenueTransfer, Boolean>comparing(each -> each.amountUnits() != event.amountUnits())
-                        .thenComparingLong(distanceNs))
-                .ifPresent(match -> history.removeIf(each -> each.transactionId() == match.transactionId()));
+                .min(Comparator.comparingLong(distanceNs))
+                .map(match -> history.removeIf(each -> each.transactionId() == match.transactionId()))
+                .isPresent();
     }
 
     /** The coverage advances only with a later read, when the reports are in the log. */

@@ -9,6 +9,7 @@ import io.lockstep.commands.SetStop;
 import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.risk.Margins;
 import io.lockstep.statemachine.engine.venue.MarginStatus;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -86,6 +87,22 @@ class LeverageTest {
             cell.await(30, "the result", () -> !status(cell).isPending());
             assertThat(status(cell).code()).isNotZero();
             assertThat(cell.shard(0).marginMode()).isEqualTo(MarginMode.ISOLATED);
+        }
+    }
+
+    @Test
+    void shouldFollowTheModeOfAnOkxPositionThatWasOpenedOutsideTheCell(@TempDir Path directory) {
+        try (MonthCell cell = new MonthCell(Venue.OKX_SWAP, 1, 50_000_000, directory, null)) {
+            cell.addShard(0);
+            cell.startGateway(false);
+            cell.awaitComparison();
+            cell.command(new SetLeverage("0", MarginMode.ISOLATED, "5", false));
+            cell.await(5, "the new mode", () -> cell.shard(0).marginMode() == MarginMode.ISOLATED);
+            cell.run(5);
+
+            cell.exchange.trade(0, BigDecimal.ONE);
+
+            cell.await(20, "the position's mode", () -> cell.shard(0).marginMode() == MarginMode.CROSS);
         }
     }
 

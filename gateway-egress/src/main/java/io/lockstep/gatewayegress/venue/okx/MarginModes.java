@@ -6,14 +6,26 @@ import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** OKX has no margin mode for an instrument: each order names one, and each mode has its own position. */
 final class MarginModes {
+    private record Held(String symbol, String mode) {}
+
     private final Set<String> isolated = new HashSet<>();
-    private Set<String> positions = Set.of();
+    private final Consumer<String> onChange;
+    private Set<Held> positions = Set.of();
     private boolean hasReadPositions;
+
+    /** @param onChange receives a symbol whose mode has changed with its position, such as one that was opened on the website */
+    MarginModes(Consumer<String> onChange) {
+        this.onChange = onChange;
+    }
 
     void use(String symbol, boolean isIsolated) {
         if (isIsolated) {
@@ -25,19 +37,31 @@ final class MarginModes {
 
     /** Reads a list of all positions, and remembers their modes. */
     List<VenuePosition> read(FlatJson body, Skipping skipping) throws IOException {
-        final Set<String> open = new HashSet<>();
+        final Set<Held> open = new HashSet<>();
         final List<Optional<VenuePosition>> all = body.list(
                 "data",
                 (json, p) -> skipping.read(json.find(p + "instId"), () -> {
                     final VenuePosition position = OkxHoldings.position(json, p);
                     if (position.quantityUnits() != 0) {
-                        open.add(position.symbol() + json.optional(p + "mgnMode"));
+                        open.add(new Held(position.symbol(), json.optional(p + "mgnMode")));
                     }
                     return position;
                 }));
+        replacePositions(open);
+        return all.stream().flatMap(Optional::stream).toList();
+    }
+
+    private void replacePositions(Set<Held> open) {
+        final Map<String, Boolean> before = new TreeMap<>();
+        Stream.concat(positions.stream(), open.stream())
+                .forEach(each -> before.put(each.symbol, isIsolated(each.symbol)));
         positions = open;
         hasReadPositions = true;
-        return all.stream().flatMap(Optional::stream).toList();
+        before.forEach((symbol, wasIsolated) -> {
+            if (wasIsolated != isIsolated(symbol)) {
+                onChange.accept(symbol);
+            }
+        });
     }
 
     /** Until then, {@link #isIsolated} may not be the mode of an open position. */
@@ -46,7 +70,7 @@ final class MarginModes {
     }
 
     boolean hasPosition(String symbol, boolean isIsolated) {
-        return positions.contains(symbol + name(isIsolated));
+        return positions.contains(new Held(symbol, name(isIsolated)));
     }
 
     /** An exit must name the mode of its position, whichever is selected. */

@@ -49,10 +49,11 @@ final class OkxQueries implements AccountQueries {
     private final OkxDialect dialect;
     private final OkxRest rest;
     private final OkxPages pages;
-    private final MarginModes modes = new MarginModes();
+    private final MarginModes modes;
     private final List<Consumer<VenueAnswer<List<ListedOrder>>>> stopReaders = new ArrayList<>();
 
-    OkxQueries(OkxDialect dialect, OkxRest rest) {
+    OkxQueries(OkxDialect dialect, OkxRest rest, MarginModes modes) {
+        this.modes = modes;
         this.dialect = dialect;
         this.rest = rest;
         pages = new OkxPages(rest);

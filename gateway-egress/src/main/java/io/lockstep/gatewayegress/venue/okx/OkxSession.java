@@ -59,7 +59,7 @@ public final class OkxSession extends ProtocolSession {
         final RestHeaders headers = new RestHeaders(key, clock, settings.isTestnet());
         tag = "L" + cell + dialect.name();
         rest = new OkxRest(this, headers, requests, fields, wire);
-        queries = new OkxQueries(dialect, rest);
+        queries = new OkxQueries(dialect, rest, new MarginModes(listener::onMarginChanged));
         stops = new OkxStops(rest, requests, cell);
         this.listener = listener;
         codes = new InstrumentCodes(dialect, rest);

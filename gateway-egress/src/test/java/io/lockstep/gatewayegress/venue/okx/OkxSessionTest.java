@@ -423,7 +423,7 @@ final class OkxSessionTest {
                 "isoUpl:0",
                 "uTime:1");
         DamagedItems.check(
-                (documents, skipping) -> new MarginModes().read(FlatJson.only(documents), skipping),
+                (documents, skipping) -> new MarginModes(_ -> {}).read(FlatJson.only(documents), skipping),
                 "{'data':[ITEMS]}",
                 "instId",
                 "posSide:short",
