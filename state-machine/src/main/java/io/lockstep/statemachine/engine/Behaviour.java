@@ -358,7 +358,11 @@ public enum Behaviour {
     EXIT_AFTER_PAUSE(
             11,
             "A paused strategy that is told to exit handles its overdue bars, schedules and heartbeat at once.",
-            "They waited for another strategy's timer, except on a member that had restarted, so that member diverged.");
+            "They waited for another strategy's timer, except on a member that had restarted, so that member diverged."),
+    CLOSEST_SAMPLE(
+            11,
+            "A sample of a busy account is compared with the moment that needs the least rounding.",
+            "Trades of millions of cheap coins allow much rounding. A fee that a sample lacked was booked as rounding, and the account halted later.");
 
     private final int level;
     private final String what;

@@ -278,7 +278,10 @@ final class ModelReconciliation {
         for (final Booking booking : uncertain) {
             differences.putAll(moments.next());
             final boolean isBeforeSample = booking.venueNs <= sample.venueNs();
-            if (count(differences) < count(best) || (count(differences) == count(best) && isBeforeSample)) {
+            final int order = Comparator.comparingLong(this::count)
+                    .thenComparing(this::rounding)
+                    .compare(differences, best);
+            if (order < 0 || (order == 0 && isBeforeSample)) {
                 best = new TreeMap<>(differences);
             }
         }
@@ -319,6 +322,14 @@ final class ModelReconciliation {
             moments.add(before);
         }
         return moments.reversed();
+    }
+
+    private BigInteger rounding(Map<LedgerKey, BigInteger> differences) {
+        return differences.entrySet().stream()
+                .filter(each -> !isUnopened(each.getKey()))
+                .map(each -> each.getValue().abs().min(allowance(each.getKey())))
+                .reduce(BigInteger.ZERO, BigInteger::add)
+                .min(MAX_ALLOWANCE);
     }
 
     private long count(Map<LedgerKey, BigInteger> differences) {

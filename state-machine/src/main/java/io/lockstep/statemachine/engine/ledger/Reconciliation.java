@@ -164,6 +164,13 @@ public final class Reconciliation {
                 : 0;
     }
 
+    /** The part of a difference that the rounding allowance covers, by which the moments of a sample are ranked. */
+    long roundingUnits(LedgerAccount held, long differenceUnits) {
+        return levels.has(Behaviour.CLOSEST_SAMPLE) && held.isOpened()
+                ? Math.min(Math.abs(differenceUnits), held.comparison().allowanceUnits())
+                : 0;
+    }
+
     /** See {@link Comparison#addCostUncertainty}. */
     private long costUncertaintyUnits(LedgerAccount wallet) {
         long units = 0;

@@ -100,8 +100,8 @@ public final class SampleCheck {
     }
 
     /**
-     * Finds the moment at which the fewest holdings disagree; among equals, the last one up to the sample's time, or else
-     * the first one after it.
+     * Finds the moment at which the fewest holdings disagree; among equals, the one that needs the least rounding; then
+     * the last one up to the sample's time, or else the first one after it.
      *
      * @return how many disagree then
      */
@@ -110,12 +110,16 @@ public final class SampleCheck {
         sortByVenueTime(recent, count);
         int fewest = disagreements();
         System.arraycopy(differences, 0, bestDifferences, 0, size);
+        long leastUnits = roundingUnits();
         int bestCount = count;
         for (int i = count - 1; i >= 0; i--) {
             undo(recent, places[i]);
             final int now = disagreements();
-            if (now < fewest || (now == fewest && recent.venueTimeNs(places[bestCount - 1]) > sample.venueTimeNs)) {
+            final long units = roundingUnits();
+            final int order = now == fewest ? Long.compare(units, leastUnits) : Integer.compare(now, fewest);
+            if (order < 0 || (order == 0 && recent.venueTimeNs(places[bestCount - 1]) > sample.venueTimeNs)) {
                 fewest = now;
+                leastUnits = units;
                 bestCount = i;
                 System.arraycopy(differences, 0, bestDifferences, 0, size);
             }
@@ -161,6 +165,15 @@ public final class SampleCheck {
             count += Math.abs(differences[i]) > permittedUnits[i] ? 1 : 0;
         }
         return count;
+    }
+
+    private long roundingUnits() {
+        long units = 0;
+        for (int i = 0; i < size; i++) {
+            final long more = reconciliation.roundingUnits(ledger.get(ledgerIndexes[i]), differences[i]);
+            units = Math.min(Comparison.MAX_UNITS, units + more);
+        }
+        return units;
     }
 
     private void conclude(Account account, HoldingsSample sample, int i) {
