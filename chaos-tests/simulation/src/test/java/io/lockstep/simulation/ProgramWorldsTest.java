@@ -2,12 +2,16 @@ package io.lockstep.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.simulation.world.TradedMarket;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 @Timeout(300)
@@ -23,6 +27,28 @@ final class ProgramWorldsTest {
         assertThat(out.toString())
                 .contains("\"worlds\":2", "longestUnreportedSeconds", "highestFailedHedgeCostUsdt", "\"failures\":[]");
         assertThat(code).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            longs = {
+                40_071, // a fee of a SHIB account was booked as rounding
+                700_290 // a later withdrawal hid one from a gateway's outage
+            })
+    void shouldPassAWorldThatOnceFailed(long seed) {
+        assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true, null, null)), null)
+                        .violations())
+                .isEmpty();
+    }
+
+    @Test
+    void shouldTradeEveryExtremeCoinInSomeWorld() {
+        assertThat(LongStream.range(0, 1_000)
+                        .mapToObj(
+                                seed -> Knobs.of(seed, true, null, null).world().markets())
+                        .flatMap(markets -> markets.all().stream())
+                        .map(TradedMarket::coin))
+                .contains("PEPE", "SHIB", "DOGE", "YFI", "1000SATS", "1000000MOG", "4", "币安人生");
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.lockstep.codecs.log.StrategyCommandDecoder;
 import io.lockstep.codecs.log.StrategyParameterSetDecoder;
 import io.lockstep.codecs.log.SubmitOrdersDecoder;
 import io.lockstep.codecs.log.TradeCloseRequestedDecoder;
+import io.lockstep.codecs.outbox.FillAppliedDecoder;
 import io.lockstep.codecs.outbox.OrderChangedDecoder;
 import io.lockstep.codecs.outbox.ProposalRejectedDecoder;
 import io.lockstep.simulation.programs.Decision;
@@ -101,6 +102,12 @@ final class CompletionWatch {
                 _ -> step.onOutputs(
                         new OrderChangedDecoder(),
                         order -> closes.remove(new Owner(order.shardId(), order.strategyId()))));
+        // A close does not include what an outside trade adds later.
+        step.onOutputs(
+                new FillAppliedDecoder(),
+                fill -> closes.entrySet()
+                        .removeIf(each -> fill.orderId() == 0
+                                && each.getValue() * evidence.pnl().change(each.getKey()) > 0));
         if (step.isChecked()) {
             step.onInput(new TradeCloseRequestedDecoder(), close -> {
                 if (close.quantityLots() == 0 && close.fractionPpm() % 1_000_000 == 0) {

@@ -56,7 +56,8 @@ final class FundingWatch {
             for (FundingPayments.Paid paid :
                     evidence.world().venue(market).exchange().funding().history()) {
                 if (paid.listing().instrumentId() == market.id()) {
-                    final double perUnit = -paid.ratePpb() / 1e9 * (double) paid.markTicks() / 100;
+                    final double perUnit =
+                            -paid.ratePpb() / 1e9 * (double) paid.markTicks() / (double) market.ticksPerUsdt();
                     dueUnits += perUnit * (double) unitsAt(owner, paid.timeNs());
                     toleranceUnits += Math.abs(perUnit * uncertainUnits(owner, paid.timeNs())) + ROUNDING_UNITS;
                 }

@@ -1,5 +1,6 @@
 package io.lockstep.simulation.harm;
 
+import io.lockstep.simulation.world.TradedMarket;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -15,11 +16,11 @@ public final class HedgeResults {
     }
 
     /** The cost is that of the round trip, with both fees. */
-    void onTradedBack(Owner leg, int side, VenueFills.Fill fill, boolean isBalanced) {
+    void onTradedBack(Owner leg, TradedMarket market, int side, VenueFills.Fill fill, boolean isBalanced) {
         final VenueFills.Fill slice = lastSlices.getOrDefault(leg, fill);
-        costUnits += side * PnlWatch.value(fill.units(), fill.priceTicks() - slice.priceTicks())
+        costUnits += side * market.valueOfUnits(fill.priceTicks() - slice.priceTicks(), fill.units())
                 + fill.feeUnits()
-                + slice.feeUnits() * fill.units() / slice.units();
+                + slice.feeOf(fill.units());
         failedHedges += isBalanced ? 1 : 0;
     }
 

@@ -37,7 +37,7 @@ record LimitWatch(Evidence evidence) {
                         + (market.id() == order.shard().shardId()
                                 ? side * order.leavesLots() * market.unitsPerLot()
                                 : 0);
-                final long valueUnits = PnlWatch.value(units, PnlWatch.ticks(state, market.id()));
+                final long valueUnits = market.valueOfUnits(PnlWatch.ticks(state, market.id()), units);
                 grossUnits += Math.abs(valueUnits);
                 netUnits += side * valueUnits;
             }

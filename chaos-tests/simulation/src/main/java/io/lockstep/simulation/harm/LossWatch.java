@@ -152,7 +152,11 @@ final class LossWatch {
         return evidence.pnl().owners().stream()
                 .filter(each -> each.isIn(scope.kind(), scope.id(), evidence.markets()))
                 .mapToLong(each -> evidence.pnl().cashUnits(each)
-                        + PnlWatch.value(evidence.pnl().units(each), PnlWatch.ticks(state, each.shardId())))
+                        + evidence.pnl()
+                                .value(
+                                        each.shardId(),
+                                        evidence.pnl().units(each),
+                                        PnlWatch.ticks(state, each.shardId())))
                 .sum();
     }
 
@@ -189,7 +193,8 @@ final class LossWatch {
                         .max(Comparator.comparingLong(
                                 leg -> leg.shard(state).book().quoteSequence()));
         if (latest.isEmpty()) {
-            final long valueUnits = PnlWatch.value(evidence.pnl().units(owner), ownTicks);
+            final long valueUnits =
+                    evidence.market(owner).valueOfUnits(ownTicks, evidence.pnl().units(owner));
             return sum.plus(valueUnits, valueUnits);
         }
         final TradedMarket market = evidence.market(owner);
@@ -204,7 +209,7 @@ final class LossWatch {
                         .sum()
                 - lots;
         final long restLots = lots - Math.clamp(-partnerLots, Math.min(0, lots), Math.max(0, lots));
-        final long valueUnits = PnlWatch.value(evidence.pnl().units(owner), ticks);
+        final long valueUnits = market.valueOfUnits(ticks, evidence.pnl().units(owner));
         // If no leg has quotes, the cell may still know the true price from a mark price.
         final long unseenTicks = Protection.hasStalePrices(
                         latest.get().shard(state), state.clock().nowNs())

@@ -54,8 +54,8 @@ public final class PnlWatch {
     }
 
     /** In 10^-8 USDT. */
-    static long value(long units, long ticks) {
-        return ticks * units / 100;
+    long value(int shardId, long units, long ticks) {
+        return markets.get(shardId).valueOfUnits(ticks, units);
     }
 
     /** The position before the latest step. */
@@ -136,20 +136,23 @@ public final class PnlWatch {
         // An assignment moves a position at its entry price, which is within a tenth of the market.
         final boolean isAssignment = input != null && input.template() == PositionAssignedDecoder.TEMPLATE_ID;
         final long movedUnits = isAssignment ? sum(owner.shardId(), each -> Math.abs(change(each))) : 0;
-        return new Flow(-value(units, midTicks), value(movedUnits, midTicks) / 10, "an input without a fill");
+        return new Flow(
+                -value(owner.shardId(), units, midTicks),
+                value(owner.shardId(), movedUnits, midTicks) / 10,
+                "an input without a fill");
     }
 
     /** The fee is divided by quantity. Owners that are crossed, and coins that are written off at the mid price, change further quantities. */
     private Flow ofFill(Owner owner, VenueFills.Fill fill, boolean hasWriteOff, long midTicks) {
         final long units = Math.abs(change(owner));
-        final long feeUnits = fill.feeUnits() * Math.min(units, fill.units()) / fill.units();
+        final long feeUnits = fill.feeOf(Math.min(units, fill.units()));
         final boolean isCrossed =
                 sum(owner.shardId(), each -> Math.abs(change(each))) > Math.abs(sum(owner.shardId(), this::change));
         final long toleranceUnits = hasWriteOff
-                ? fill.feeUnits() + value(units + fill.units(), Math.abs(midTicks - fill.priceTicks()))
+                ? fill.feeUnits() + value(owner.shardId(), units + fill.units(), Math.abs(midTicks - fill.priceTicks()))
                 : isCrossed ? fill.feeUnits() : fill.feeUnits() / 500; // a fee in coins reduces the quantity
         return new Flow(
-                -value(change(owner), fill.priceTicks()) - feeUnits,
+                -value(owner.shardId(), change(owner), fill.priceTicks()) - feeUnits,
                 toleranceUnits,
                 "a fill with a fee in " + fill.feeAsset());
     }
@@ -201,7 +204,7 @@ public final class PnlWatch {
     private void read(int shardId, EngineState state) {
         final Shard shard = state.shards().get(shardId);
         long restUnits = state.valuation().profit(shard, true)
-                - value(shard.position().units(), state.valuation().lastTicks(shard.book()));
+                - value(shardId, shard.position().units(), state.valuation().lastTicks(shard.book()));
         long restFundingUnits = shard.position().fundingUnits();
         for (var each = shard.owners().operator().next(); each != null; each = each.next()) {
             final long cash = each.realisedUnits() - each.position().costUnits();

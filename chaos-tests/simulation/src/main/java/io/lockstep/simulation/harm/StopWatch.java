@@ -6,7 +6,6 @@ import io.lockstep.simulation.programs.Decision;
 import io.lockstep.simulation.programs.Intent;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.Programs;
-import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.order.OrderRole;
@@ -205,7 +204,8 @@ final class StopWatch {
                         new Deadlines.Harm(
                                 Checker.PROTECTED,
                                 key.owner,
-                                "lacks its stop at " + TradedWorld.price(stop.ticks),
+                                "lacks its stop at "
+                                        + evidence.market(key.owner).price(stop.ticks),
                                 evidence.lots(key.owner)),
                         0,
                         EXCUSES,

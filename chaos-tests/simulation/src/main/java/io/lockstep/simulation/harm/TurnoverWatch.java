@@ -149,7 +149,8 @@ final class TurnoverWatch {
         } else if (order.hedgeRole() != HedgeRole.HEDGE) {
             evidence.hedgeResults().onSlice(owner, fill);
         } else if (position.failures() > 0) {
-            evidence.hedgeResults().onTradedBack(owner, order.side().sign(), fill, !position.isImbalanced());
+            evidence.hedgeResults()
+                    .onTradedBack(owner, evidence.market(owner), order.side().sign(), fill, !position.isImbalanced());
         }
     }
 

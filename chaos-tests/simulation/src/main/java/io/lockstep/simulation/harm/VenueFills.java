@@ -23,7 +23,12 @@ public final class VenueFills {
      * @param feeUnits in USDT
      * @param leverage the account's setting at that moment
      */
-    public record Fill(long timeNs, long priceTicks, long units, long feeUnits, String feeAsset, int leverage) {}
+    public record Fill(long timeNs, long priceTicks, long units, long feeUnits, String feeAsset, int leverage) {
+        /** The fee of a part of the quantity. */
+        long feeOf(long partUnits) {
+            return Math.round((double) feeUnits * ((double) partUnits / (double) units));
+        }
+    }
 
     private record Key(int exchangeIndex, long tradeId) {}
 
@@ -58,7 +63,7 @@ public final class VenueFills {
         final long feeUnits = switch (trade.feeAsset()) {
             case "USDT" -> trade.feeUnits();
             case FeeCoin.ASSET -> trade.feeUnits() * FeeCoin.PRICE_USDT;
-            default -> PnlWatch.value(trade.feeUnits(), trade.priceTicks());
+            default -> market.valueOfUnits(trade.priceTicks(), trade.feeUnits());
         };
         final Fill fill = new Fill(
                 trade.timeNs(),

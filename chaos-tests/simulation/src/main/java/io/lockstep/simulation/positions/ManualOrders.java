@@ -10,7 +10,6 @@ import io.lockstep.simulation.harm.ApiView;
 import io.lockstep.simulation.harm.Owner;
 import io.lockstep.simulation.stops.UserView;
 import io.lockstep.simulation.world.TradedMarket;
-import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.simulation.world.World;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
@@ -41,9 +40,9 @@ record ManualOrders(World world, Console console, int shardId, SplittableRandom 
         final int side = exitSide();
         final long partLots = lots();
         final String options = switch (random.nextInt(3)) {
-            case 0 -> " price=" + TradedWorld.price(bid()) + " displayQuantity=" + traded().quantity(partLots);
+            case 0 -> " price=" + traded().price(bid()) + " displayQuantity=" + traded().quantity(partLots);
             case 1 -> " twapDuration=2s twapSlices=" + random.nextInt(2, 5);
-            default -> " price=" + TradedWorld.price(bid()) + " timeInForce=IOC retries=3";
+            default -> " price=" + traded().price(bid()) + " timeInForce=IOC retries=3";
         };
         place(side, 2 * partLots + lots(), options + oneIn(3, " reduceOnly"));
     }
@@ -62,7 +61,7 @@ record ManualOrders(World world, Console console, int shardId, SplittableRandom 
         place(
                 side,
                 2 * lots(),
-                entryPrice(side) + " otoStop=" + TradedWorld.price(stop) + oneIn(5, " otoPrice=" + limitOf(-side, stop))
+                entryPrice(side) + " otoStop=" + traded().price(stop) + oneIn(5, " otoPrice=" + limitOf(-side, stop))
                         + trigger());
     }
 
@@ -76,7 +75,7 @@ record ManualOrders(World world, Console console, int shardId, SplittableRandom 
         final long stop = awayTicks(side);
         exit(
                 side,
-                " stop=" + TradedWorld.price(stop) + (hasLimit ? " price=" + limitOf(side, stop) : "")
+                " stop=" + traded().price(stop) + (hasLimit ? " price=" + limitOf(side, stop) : "")
                         + oneIn(12, " expiresAfter=5s"));
     }
 
@@ -167,7 +166,8 @@ record ManualOrders(World world, Console console, int shardId, SplittableRandom 
 
     /** Half of the entries rest near the quote, where they fill in parts. */
     private String entryPrice(int side) {
-        return oneIn(2, " price=" + TradedWorld.price(bid() + side * random.nextLong(-bid() / 10_000, bid() / 10_000)));
+        final long rangeTicks = Math.max(1, bid() / 10_000);
+        return oneIn(2, " price=" + traded().price(bid() + side * random.nextLong(-rangeTicks, rangeTicks)));
     }
 
     private String trigger() {
@@ -193,11 +193,11 @@ record ManualOrders(World world, Console console, int shardId, SplittableRandom 
     }
 
     private String limitOf(int side, long stopTicks) {
-        return TradedWorld.price(stopTicks + side * random.nextLong(stopTicks / 2_000));
+        return traded().price(stopTicks + side * random.nextLong(Math.max(1, stopTicks / 2_000)));
     }
 
     private String away(int direction) {
-        return TradedWorld.price(awayTicks(direction));
+        return traded().price(awayTicks(direction));
     }
 
     private long awayTicks(int direction) {

@@ -294,7 +294,7 @@ public final class Users {
     void gap(int shardId, long ppm) {
         world.market().jump(shardId, ppm);
         observer.onAction("the price of shard " + shardId + " gaps to "
-                + TradedWorld.price(world.market().bidTicks(shardId)));
+                + world.markets().get(shardId).price(world.market().bidTicks(shardId)));
     }
 
     private void control(int strategyId, String action) {
@@ -320,7 +320,7 @@ public final class Users {
     }
 
     private void tradeOutside(int shardId, long lots) {
-        observer.onAction("outside: trade " + TradedWorld.quantity(lots) + " on shard " + shardId);
+        observer.onAction("outside: trade " + world.markets().get(shardId).quantity(lots) + " on shard " + shardId);
         outside.trade(shardId, lots);
     }
 

@@ -125,7 +125,8 @@ public final class PortfolioProgram implements PortfolioStrategy {
                     trailingDistance = intent.value() / 1e6;
                     instrument.trailingStop(trailingDistance);
                 }
-                case TRAILING_ACTIVATION -> instrument.trailingStop(trailingDistance, intent.value() / 100.0);
+                case TRAILING_ACTIVATION ->
+                    instrument.trailingStop(trailingDistance, price(instrument, intent.value()));
                 default -> execute(instrument, intent);
             }
         }
@@ -144,20 +145,22 @@ public final class PortfolioProgram implements PortfolioStrategy {
             case TARGET_WEIGHT -> instrument.targetWeight(value / 1e9);
             case RESIZE -> instrument.resize(quantity(instrument, value));
             case PARTIAL_EXIT -> instrument.close(value / 1e6);
-            case STOP_LOSS -> instrument.stopLoss(value / 100.0);
-            case TAKE_PROFIT -> instrument.takeProfit(value / 100.0);
+            case STOP_LOSS -> instrument.stopLoss(price(instrument, value));
+            case TAKE_PROFIT -> instrument.takeProfit(price(instrument, value));
             case BUY_LIMIT ->
                 orderIds.set((int) intent.key(), (double)
-                        instrument.buyLimit(quantity(instrument, value), intent.priceTicks() / 100.0));
+                        instrument.buyLimit(quantity(instrument, value), price(instrument, intent.priceTicks())));
             case SELL_LIMIT ->
                 orderIds.set((int) intent.key(), (double)
-                        instrument.sellLimit(quantity(instrument, value), intent.priceTicks() / 100.0));
+                        instrument.sellLimit(quantity(instrument, value), price(instrument, intent.priceTicks())));
             case CANCEL -> instrument.cancel((long) orderIds.get((int) intent.key()));
             case CANCEL_ALL -> instrument.cancelOrders();
             case LIMIT_OR_CANCEL, LIMIT_OR_MARKET ->
                 instrument.atLimit(
-                        value / 100.0, Duration.ofNanos(intent.key()), intent.kind() == IntentKind.LIMIT_OR_MARKET);
-            case REPRICE -> instrument.reprice(value / 100.0);
+                        price(instrument, value),
+                        Duration.ofNanos(intent.key()),
+                        intent.kind() == IntentKind.LIMIT_OR_MARKET);
+            case REPRICE -> instrument.reprice(price(instrument, value));
             case LEVERAGE -> instrument.leverage((int) value, intent.key() == 1);
             case TAG -> instrument.tag(Character.toString((char) value));
             case PAUSE_ENTRIES -> instrument.pauseEntries(Duration.ofNanos(value));
@@ -193,6 +196,11 @@ public final class PortfolioProgram implements PortfolioStrategy {
             case PAUSE_AT_PPM -> hedge.pauseAt(value / 1e6);
             case LEAVE_AT_PPM -> hedge.leaveAt(value / 1e6);
         }
+    }
+
+    private double price(Instrument instrument, long ticks) {
+        return (double) ticks
+                / (double) Math.powExact(10L, -shard(instrument).instrument().priceExponent());
     }
 
     private double quantity(Instrument instrument, long lots) {

@@ -227,7 +227,7 @@ public final class RandomDecision {
     }
 
     private static String coin(Shard shard) {
-        return shard.instrument().symbol().replace("1000", "").substring(0, 3);
+        return shard.instrument().baseAsset().replaceFirst("^1000", "");
     }
 
     private int side(Shard shard) {

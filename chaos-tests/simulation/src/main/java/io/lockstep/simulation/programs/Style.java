@@ -63,7 +63,7 @@ public record Style(
         final long usdt = random.nextInt(12) == 0 ? random.nextLong(1, 12) : random.nextLong(maxUsdt / 5, maxUsdt);
         final long lots = usdt
                 * 10_000_000_000L
-                / (shard.book().bidTicks() * shard.instrument().unitsPerLot());
+                / shard.instrument().notionalUnits(shard.book().bidTicks(), 100);
         return Math.ceilDiv(lots, shard.instrument().quantityStepLots())
                 * shard.instrument().quantityStepLots();
     }

@@ -211,7 +211,7 @@ public final class SeededMarket {
     private void quote(int id) {
         final long start = anchors[id];
         final long middle = (bids[id] + asks[id]) / 2;
-        final long step = start / 20_000;
+        final long step = Math.max(1, start / 20_000);
         final long next = middle + random.nextLong(-step, step + 1) + (start - middle) / 50;
         final long halfSpread = 1 + random.nextLong(start / 50_000 + 1);
         bids[id] = next - halfSpread;

@@ -13,7 +13,7 @@ import java.math.BigDecimal;
 import java.util.List;
 
 /**
- * One instrument on one account. Its shard and its instrument have the same id. On every market a lot is 0.00001 coins, and a tick 0.01 USDT.
+ * One instrument on one account. Its shard and its instrument have the same id. All markets of a coin have its lot and its tick.
  *
  * @param exchangeIndex 0 for the first exchange
  * @param multiple the coins in one of the base asset, as in 1000SHIB
@@ -24,7 +24,7 @@ public record TradedMarket(
         int exchangeIndex,
         int accountId,
         Venue venue,
-        String coin,
+        Coin asset,
         long firstTicks,
         int multiple,
         int contractExponent,
@@ -36,18 +36,37 @@ public record TradedMarket(
         return VenueRegistry.isSpot(venue);
     }
 
+    public String coin() {
+        return asset.name();
+    }
+
     public String baseAsset() {
-        return multiple == 1 ? coin : multiple + coin;
+        return multiple == 1 ? coin() : multiple + coin();
     }
 
     /** In 10^-8 of the base asset. */
     public long unitsPerLot() {
-        return TradedWorld.UNITS_PER_LOT / multiple;
+        return Math.powExact(10L, baseExponent() + 8);
     }
 
     /** In 10^-8 USDT. */
     public long valueUnits(long ticks, long lots) {
-        return ticks * lots * unitsPerLot() / 100;
+        return valueOfUnits(ticks, lots * unitsPerLot());
+    }
+
+    /** In 10^-8 USDT. */
+    public long valueOfUnits(long ticks, long units) {
+        final long divisor = ticksPerUsdt();
+        return units / divisor * ticks + units % divisor * ticks / divisor;
+    }
+
+    public long ticksPerUsdt() {
+        return Math.powExact(10L, -asset.tickExponent());
+    }
+
+    /** As users write it. */
+    public String price(long ticks) {
+        return BigDecimal.valueOf(ticks, -asset.tickExponent()).toPlainString();
     }
 
     /** Rounds toward zero. */
@@ -71,7 +90,7 @@ public record TradedMarket(
     }
 
     private int baseExponent() {
-        return multiple == 1 ? -5 : -8;
+        return asset.lotExponent() - (multiple == 1 ? 0 : 3);
     }
 
     private long contractUnits() {
@@ -89,7 +108,7 @@ public record TradedMarket(
                 baseAsset() + "USDT",
                 baseAsset(),
                 "USDT",
-                -2,
+                asset.tickExponent(),
                 baseExponent(),
                 1,
                 stepLots,
@@ -106,6 +125,7 @@ public record TradedMarket(
                 .venue(venue)
                 .kind(kind())
                 .symbol(symbol())
+                .priceExponent((byte) asset.tickExponent())
                 .quantityExponent((byte) (baseExponent() - contractExponent))
                 .contractUnits(contractUnits())
                 .quantityStepLots(stepLots)
