@@ -1,13 +1,11 @@
 package io.lockstep.gatewayingress.feed;
 
-import io.lockstep.codecs.log.InstrumentDefinedEncoder;
 import io.lockstep.codecs.log.InstrumentQueryEncoder;
 import io.lockstep.codecs.outbox.InputRejectedDecoder;
 import io.lockstep.codecs.outbox.InstrumentInfoDecoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.RejectReason;
 import io.lockstep.process.log.LogWriter;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -94,7 +92,7 @@ final class Definitions {
 
     private void define(FeedInstrument instrument) {
         final long sequence = writer.lastSequence() + 1; // of the definition: a rejection of its filters is harmless
-        if (!hasRoomFor(instrument)) {
+        if (!LogNames.fit(instrument)) {
             LOG.error(
                     "{} of {} is skipped: its names exceed the log's length limit",
                     instrument.symbol(),
@@ -108,16 +106,6 @@ final class Definitions {
                     instrument.symbol(),
                     instrument.venue());
         }
-    }
-
-    private static boolean hasRoomFor(FeedInstrument instrument) {
-        return length(instrument.symbol()) <= InstrumentDefinedEncoder.symbolLength()
-                && length(instrument.baseAsset()) <= InstrumentDefinedEncoder.baseAssetLength()
-                && length(instrument.quoteAsset()) <= InstrumentDefinedEncoder.quoteAssetLength();
-    }
-
-    private static int length(String name) {
-        return name.getBytes(StandardCharsets.UTF_8).length;
     }
 
     /** What the cluster says to the feed's session; to be told before the writer is. */

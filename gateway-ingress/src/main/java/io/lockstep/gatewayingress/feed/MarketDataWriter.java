@@ -109,7 +109,7 @@ public final class MarketDataWriter implements MarketData {
                 .fundingIntervalNs(terms.fundingIntervalNs())
                 .expiryNs(terms.expiryNs())
                 .symbol(instrument.symbol())
-                .baseAsset(instrument.baseAsset())
+                .baseAsset(LogNames.baseAsset(instrument))
                 .quoteAsset(instrument.quoteAsset())
                 .settleAsset(terms.settleAsset()));
         if (!instrument.filters().equals(FeedFilters.NONE)) {

@@ -28,6 +28,10 @@ public final class Refusals {
             if (Units.withRoom(instrument).count(instrument) == null) {
                 throw new RulesException(key.symbol() + " has a price step or quantity step that is too large");
             }
+            if (!LogNames.fit(instrument)) {
+                throw new RulesException(key.symbol()
+                        + " has a name that is too long: the limit is 24 bytes for a symbol, and 12 for an asset");
+            }
             reasons.remove(key.instrumentId());
             return Optional.of(instrument);
         } catch (RulesException e) {

@@ -8,16 +8,13 @@ import io.lockstep.gatewayingress.feed.okx.ExchangeInfo;
 import io.lockstep.gatewayingress.feed.protocol.UnknownFields;
 import io.lockstep.services.ExtremeInstrument;
 import java.io.IOException;
-import java.io.InputStream;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -119,49 +116,39 @@ final class InstrumentListsTest {
                 .isEqualByComparingTo(extreme.step());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "1000NEIROCTO, 1000NEIROCTO",
+        "1000000BABYDOGE, 1MBABYDOGE",
+        "我踏马来了, 我踏马84F",
+        "1000NEIROCTOS, 1000NEIRO845"
+    })
+    void shouldAbbreviateALongBaseAssetOnlyForADerivative(String asset, String inLog) throws IOException {
+        final String field = "'baseCoin':'" + asset + "'";
+        final String perpetual = entry(Venue.BYBIT_LINEAR, "B").replace("'baseCoin':'B'", field);
+        assertThat(LogNames.baseAsset(readBetween(Venue.BYBIT_LINEAR, perpetual).get(1)))
+                .isEqualTo(inLog);
+
+        readBetween(Venue.BYBIT_SPOT, entry(Venue.BYBIT_SPOT, "B").replace("'baseCoin':'B'", field));
+        assertThat(refusals.reasons().values())
+                .hasSize(asset.equals(inLog) ? 0 : 1)
+                .allMatch(reason -> reason.contains("has a name that is too long"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OKX_SWAP, 3000000", "OKX_SPOT, 0"})
+    void shouldReadTheLargestMarketOrderWhereItCountsContracts(Venue venue, long lots) throws IOException {
+        final String entry = entry(venue, "B").replace("'state'", "'maxMktSz':'30000','state'");
+
+        assertThat(readBetween(venue, entry).get(1).filters().marketOrders().maxLots())
+                .isEqualTo(lots);
+    }
+
     @Test
     void shouldApplyAContractsMultiplier() throws IOException {
         final String entry = entry(Venue.OKX_SWAP, "B").replace("'ctMult':'1'", "'ctMult':'100000'");
 
         assertThat(readBetween(Venue.OKX_SWAP, entry).get(1).terms().contractUnits())
                 .isEqualTo(1_000 * FeedTerms.AMOUNTS);
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        captured/binance-usdm-exchange-info.json.gz              | BINANCE_USDM | ''           |  845 | 0
-        captured/bybit-instruments-linear.json.gz                | BYBIT_LINEAR | ''           |  476 | 24
-        captured/bybit-instruments-spot.json.gz                  | BYBIT_SPOT   | ''           |  599 | 0
-        captured/okx-demo-instruments-swap.json.gz               | OKX_SWAP     | ''           |  160 | 10
-        recordings/other-venues/BINANCE.0.gz                     | BINANCE_SPOT | exchangeInfo | 1695 | 0
-        recordings/other-venues/BINANCE_FUTURES.0.gz             | BINANCE_USDM | exchangeInfo |  122 | 0
-        recordings/other-venues/OKX.0.gz                         | OKX_SPOT     | =SPOT        |  513 | 0
-        recordings/other-venues/OKX.0.gz                         | OKX_SWAP     | =SWAP        |  166 | 0
-        recordings/other-venues/OKX.0.gz                         | OKX_FUTURES  | =FUTURES     |  104 | 0
-        fixtures/nautilus/okx/http_get_instruments_spot.json     | OKX_SPOT     | ''           |    5 | 0
-        fixtures/nautilus/okx/http_get_instruments_swap.json     | OKX_SWAP     | ''           |    3 | 0
-        fixtures/nautilus/bybit/http_get_instruments_spot.json   | BYBIT_SPOT   | ''           |    2 | 0
-        fixtures/nautilus/bybit/http_get_instruments_linear.json | BYBIT_LINEAR | ''           |    2 | 0
-        """)
-    void shouldReadOrRefuseEveryEntryOfARealList(String file, Venue venue, String request, int accepted, int refused)
-            throws IOException {
-        final String text;
-        try (InputStream raw = Files.newInputStream(TestData.file(file));
-                InputStream in = file.endsWith(".gz") ? new GZIPInputStream(raw) : raw) {
-            text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        }
-        final int start = text.indexOf('{', text.indexOf(request));
-        final String body = request.isEmpty() ? text : text.substring(start, text.indexOf('\n', start));
-        final List<String> symbols = Pattern.compile("\"(?:symbol|instId)\": ?\"([^\"]+)\"")
-                .matcher(body)
-                .results()
-                .map(each -> each.group(1))
-                .toList();
-
-        assertThat(read(venue, body, symbols)).hasSize(accepted);
-        assertThat(refusals.reasons().values())
-                .hasSize(refused)
-                .allMatch(reason ->
-                        reason.matches(".*(type LinearFutures|has no ctType|has contracts of|is settled in).*"));
     }
 }

@@ -55,7 +55,9 @@ public enum RejectReason {
             "Check that the market data feed is running and synchronised, and that no member's disk is nearly full: the cell then drops market data."),
     PRICE_COLLAR("the price is outside the price collar around the market", "Choose a price closer to the market."),
     NOTIONAL_BELOW_MINIMUM("below the instrument's minimum notional", "Increase the quantity."),
-    NOTIONAL_ABOVE_MAXIMUM("above the shard's maximum notional", "Split the order, or raise the shard's limit."),
+    NOTIONAL_ABOVE_MAXIMUM(
+            "above the shard's maximum notional, or above 92 billion coins",
+            "Split the order, or raise the shard's limit. No position can exceed 92 billion coins."),
     POSITION_LIMIT(
             "position and open orders together would exceed the limit",
             "Reduce the quantity, cancel open orders, or raise the limit."),

@@ -2,6 +2,7 @@ package io.lockstep.gatewayingress.feed.okx;
 
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.InstrumentStatus;
+import io.lockstep.gatewayingress.feed.FeedFilters;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FeedTerms;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
@@ -18,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Quantities of derivatives count contracts, on the wire and in our lots; what a contract stands for is ctVal times
  * ctMult of the base asset, of the quote asset where inverse. It says nothing of fees and of a smallest notional. Not used
- * are the largest orders by worth (maxLmtAmt, in dollars) and of market orders (maxMktSz): the venue refuses them.
+ * are the limits in dollars (maxLmtAmt, and maxMktSz on spot): the venue rejects larger orders.
  */
 final class SymbolRules {
     private static final int UNITS_EXPONENT = -8;
@@ -52,7 +53,20 @@ final class SymbolRules {
                 fields.positive("minSz", quantityExponent),
                 maxLots(quantityExponent),
                 0,
-                terms(kind, quoteAsset));
+                terms(kind, quoteAsset),
+                filters(kind, quantityExponent));
+    }
+
+    private FeedFilters filters(InstrumentKind kind, int exponent) throws RulesException {
+        final long marketLots = kind == InstrumentKind.SPOT ? 0 : fields.bound("maxMktSz", exponent);
+        return marketLots >= maxLots(exponent)
+                ? FeedFilters.NONE
+                : new FeedFilters(
+                        0,
+                        0,
+                        new FeedFilters.MarketOrders(0, marketLots, 0, true, false),
+                        FeedFilters.NONE.sideBands(),
+                        FeedFilters.NONE.caps());
     }
 
     private InstrumentKind kind(InstrumentKey key) throws RulesException {

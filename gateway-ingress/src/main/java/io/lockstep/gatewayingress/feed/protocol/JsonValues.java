@@ -39,17 +39,20 @@ public final class JsonValues {
         return positive(levelQuantity(json, instrument));
     }
 
-    /** A quantity that may be zero: of a depth level. */
+    /** A quantity that may be zero: of a depth level. The book of a cheap coin with a fine step can exceed the range of lots, so it saturates. */
     public long levelQuantity(JsonParser json, FeedInstrument instrument) throws IOException {
+        if (json.currentToken() != JsonToken.VALUE_STRING) {
+            return WRONG_SHAPE;
+        }
         final int exponent = instrument.quantityExponent();
-        final long exactLots = decimal(json, exponent);
-        if (exactLots != Decimals.FRACTION) {
+        final char[] text = json.getTextCharacters();
+        final long exactLots = Decimals.parse(text, json.getTextOffset(), json.getTextLength(), exponent);
+        if (exactLots != Decimals.FRACTION && exactLots <= FeedLimits.TICKS_OR_LOTS) {
             return exactLots;
         }
         cutQuantities++;
-        final char[] text = json.getTextCharacters();
         final long lots = Decimals.parseDown(text, json.getTextOffset(), json.getTextLength(), exponent);
-        return inRange(Math.max(1, lots));
+        return Math.clamp(lots, 1, FeedLimits.TICKS_OR_LOTS);
     }
 
     /** An average of prices, or zero: what is less than a tick is cut off. */

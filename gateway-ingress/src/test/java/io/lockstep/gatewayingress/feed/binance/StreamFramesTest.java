@@ -174,6 +174,12 @@ class StreamFramesTest {
     }
 
     @Test
+    void shouldSaturateAQuantityBeyondTheRangeOfLots() {
+        assertThat(say(Venue.BINANCE_SPOT, QUOTE.formatted("1.00", "20000000000", "1.01", "1")))
+                .isEqualTo("quote 0 #5 1000000000000000@100 / 100000@101");
+    }
+
+    @Test
     void shouldDropWhatIsDeeperOrLongerThanAnyHonestFrame() {
         assertDropped(DropReason.EXCESSIVE, "{'x':" + "[".repeat(100_000));
         assertDropped(DropReason.EXCESSIVE, "{'x':" + "9".repeat(1_000) + "}");
