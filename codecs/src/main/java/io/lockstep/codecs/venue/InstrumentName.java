@@ -27,7 +27,7 @@ public record InstrumentName(String exchange, @Nullable Kind market, String spel
 
     private static final String EXPIRY = "\\d{6}|\\d{1,2}[A-Z]{3}\\d{2}";
     private static final Pattern SYMBOL = Pattern.compile("(?<first>[\\p{L}\\p{N}]{1,40})"
-            + "(?:[-/_](?!(?:SWAP|PERP|" + EXPIRY + ")$)(?<quote>[\\p{L}\\p{N}]{1,20}))?"
+            + "(?:[-/_](?!(?:SWAP|PERP|" + EXPIRY + ")$)(?<quote>[\\p{L}\\p{N}]{1,20}(?:_UM)?))?"
             + "(?::(?<settlement>[\\p{L}\\p{N}]{1,20}))?"
             + "(?:(?<swap>-SWAP)|[-_](?<term>PERP|" + EXPIRY + "))?");
     private static final Pattern PREFIX = Pattern.compile("([A-Z][A-Z0-9-]*):(.+)");

@@ -1,6 +1,7 @@
 package io.lockstep.venue;
 
 import io.lockstep.codecs.DurableFiles;
+import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.InstrumentStatus;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.Units;
@@ -20,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The instruments that a paper venue has ever listed. Its ledger needs them after the source has dropped one, or made a step coarser. */
-final class KnownInstruments {
+public final class KnownInstruments {
     static final String FILE_NAME = "instruments.json";
 
     private static final Logger LOG = LoggerFactory.getLogger(KnownInstruments.class);
@@ -69,7 +70,11 @@ final class KnownInstruments {
     }
 
     /** Why the paper venue cannot list an instrument; empty if it can. */
-    static Optional<String> problem(FeedInstrument instrument) {
+    public static Optional<String> problem(FeedInstrument instrument) {
+        if (instrument.kind() == InstrumentKind.INVERSE_PERPETUAL) {
+            return Optional.of(
+                    instrument.symbol() + " is an inverse contract, which the paper venue does not simulate");
+        }
         try {
             final var _ = Listings.withRoom(List.of(FrontEnd.listedRules(instrument)));
             return Optional.empty();

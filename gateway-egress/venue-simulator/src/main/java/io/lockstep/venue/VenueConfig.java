@@ -157,7 +157,8 @@ public record VenueConfig(
     public static List<InstrumentKey> symbols(String source, List<String> names) {
         final Exchange exchange = Objects.requireNonNullElse(LiveFeeds.exchange(source), VenueRegistry.DEFAULT);
         if (exchange.equals(VenueRegistry.DEFAULT)) {
-            return Symbols.parse(names, exchange.venues());
+            return Symbols.parse(
+                    names.stream().map(name -> name.replaceAll("-SWAP$|-", "")).toList(), exchange.venues());
         }
         return exchange.find(FrontEnd.class)
                 .orElseThrow(() -> new IllegalArgumentException("source " + source

@@ -7,6 +7,7 @@ import io.lockstep.codecs.log.InstrumentStatus;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FeedTerms;
+import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Listings;
 import java.io.IOException;
@@ -60,6 +61,14 @@ final class KnownInstrumentsTest {
         assertThat(pepe.quantity(lots)).isEqualTo("25001000000");
         assertThat(pepe.notionalUnits(4_001, lots)).as("100,029.001 USDT").isEqualTo(10_002_900_100_000L);
         assertThat(pepe.averageTicks(10_002_900_100_000L, lots)).isEqualTo(4_001);
+    }
+
+    @Test
+    void shouldTakeOkxPairsWithAnyQuoteAsset() {
+        assertThat(VenueConfig.symbols(
+                        "okx", List.of("spot:BTCUSDT", "spot:LTC-OKB", "usdm:EWJ-USD_UM-SWAP", "ETHUSDT-SWAP")))
+                .map(InstrumentKey::symbol)
+                .containsExactly("BTC-USDT", "LTC-OKB", "EWJ-USD_UM-SWAP", "ETH-USDT-SWAP");
     }
 
     @Test

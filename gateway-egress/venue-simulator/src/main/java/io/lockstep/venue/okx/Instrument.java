@@ -22,7 +22,7 @@ record Instrument(Listing listing, String instId, int contractExponent) {
     private static final Map<String, Integer> CONTRACTS = Map.of("BTC", -2, "ETH", -1);
 
     static Instrument of(Listing listing) {
-        final String pair = listing.rules().baseAsset() + "-" + listing.rules().quoteAsset();
+        final String pair = family(listing);
         return listing.market() == Market.SPOT
                 ? new Instrument(listing, pair, 0)
                 : new Instrument(listing, pair + "-SWAP", contractExponent(listing));
@@ -49,6 +49,18 @@ record Instrument(Listing listing, String instId, int contractExponent) {
     }
 
     String family() {
+        return family(listing);
+    }
+
+    private static String family(Listing listing) {
+        return underlying(listing) + (listing.symbol().endsWith(OkxMarket.USD_MARGINED) ? OkxMarket.USD_MARGINED : "");
+    }
+
+    String underlying() {
+        return underlying(listing);
+    }
+
+    private static String underlying(Listing listing) {
         return listing.rules().baseAsset() + "-" + listing.rules().quoteAsset();
     }
 

@@ -34,7 +34,7 @@ final class MarketRows {
                 .put("instType", instrument.instType())
                 .put("instId", instrument.instId())
                 .number("instIdCode", instrument.code())
-                .put("uly", isSpot ? "" : instrument.family())
+                .put("uly", isSpot ? "" : instrument.underlying())
                 .put("instFamily", isSpot ? "" : instrument.family())
                 .put("baseCcy", isSpot ? listing.rules().baseAsset() : "")
                 .put("quoteCcy", isSpot ? listing.rules().quoteAsset() : "")
@@ -47,7 +47,9 @@ final class MarketRows {
                 .put("lotSz", instrument.size(listing.rules().quantityStepLots()))
                 .put("minSz", instrument.size(listing.rules().minQuantityLots()))
                 .put("maxLmtSz", most)
-                .put("maxMktSz", most)
+                .put(
+                        "maxMktSz",
+                        isSpot ? most : instrument.size(listing.marketOrders().maxLots()))
                 .put("lever", isSpot ? "" : Integer.toString(UsdmSettings.LEVERAGE_MAX))
                 .put("state", instrument.isLive() ? "live" : "suspend")
                 .put("expTime", instrument.expiryMs())

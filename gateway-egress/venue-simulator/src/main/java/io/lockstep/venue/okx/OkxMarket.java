@@ -12,14 +12,17 @@ import java.util.regex.Pattern;
 
 /** OKX's own market, where the exchange plays that: its names, and quantities that are amounts instead of contracts. */
 final class OkxMarket {
-    private static final Pattern NAME =
-            Pattern.compile("(?:(SPOT|SWAP|USDM):)?([A-Z0-9]+?)-?(USDT|USDC|USD|EUR|BTC|ETH)(-SWAP)?");
+    private static final Pattern NAME = Pattern.compile(
+            "(?:(SPOT|SWAP|USDM):)?([A-Z0-9]+?)-?(USDT|USDC|USD|EUR|BTC|ETH|(?<=-)(?!SWAP)[A-Z0-9_]+)(-SWAP)?");
+
+    /** Ends the family of a linear contract in dollars, as in EWJ-USD_UM-SWAP. */
+    static final String USD_MARGINED = "_UM";
 
     private OkxMarket() {}
 
     /**
      * Instruments as people name them: {@code BTC-USDT} or {@code BTCUSDT} for spot and perpetual, {@code spot:BTC-USDT} or {@code
-     * swap:BTC-USDT} for one of them.
+     * swap:BTC-USDT} for one of them. A quote asset that is not a usual one needs the hyphen.
      *
      * @throws IllegalArgumentException that says what is wrong
      */
@@ -52,7 +55,9 @@ final class OkxMarket {
                 instrument.instrumentId(),
                 instrument.venue(),
                 instrument.kind(),
-                instrument.baseAsset() + instrument.quoteAsset(),
+                instrument.baseAsset()
+                        + instrument.quoteAsset()
+                        + (instrument.symbol().contains(USD_MARGINED) ? USD_MARGINED : ""),
                 instrument.baseAsset(),
                 instrument.quoteAsset(),
                 instrument.priceExponent(),
@@ -62,7 +67,8 @@ final class OkxMarket {
                 instrument.minQuantityLots(),
                 instrument.maxQuantityLots(),
                 instrument.minNotionalUnits(),
-                instrument.terms());
+                instrument.terms(),
+                instrument.filters());
     }
 
     /** A contract is 10^this of the base asset. */

@@ -133,11 +133,12 @@ final class DerivedMarkets {
         return market;
     }
 
+    /** OKX's symbols keep their hyphens where the quote asset cannot be recognised without them. */
     private static List<String> paperSymbols(List<Config> instruments) {
         return instruments.stream()
                 .filter(each -> VenueRegistry.market(venueOf(each)).kind() != VenueMarket.Kind.FUTURES)
                 .map(each -> (VenueRegistry.isSpot(venueOf(each)) ? "spot:" : "usdm:")
-                        + each.getString("symbol").replaceAll("-SWAP$|-", ""))
+                        + each.getString("symbol").replaceAll("-(USD[TC]?|EUR|BTC|ETH)(-SWAP)?$", "$1"))
                 .distinct()
                 .toList();
     }

@@ -59,6 +59,15 @@ public final class Decimals {
         return clamp(BigInteger.valueOf(a).multiply(BigInteger.valueOf(b)).divide(BigInteger.valueOf(c)));
     }
 
+    /** {@code a * 10^exponent / b} for an exponent from 0, rounded toward zero; beyond 2^63 it stays there. */
+    public static long quotient(long a, int exponent, long b) {
+        return exponent < POWERS_OF_TEN.length
+                ? share(a, POWERS_OF_TEN[exponent], b)
+                : clamp(BigInteger.valueOf(a)
+                        .multiply(BigInteger.TEN.pow(exponent))
+                        .divide(BigInteger.valueOf(b)));
+    }
+
     public static long clamp(BigInteger number) {
         return number.bitLength() < Long.SIZE ? number.longValue() : number.signum() * Long.MAX_VALUE;
     }

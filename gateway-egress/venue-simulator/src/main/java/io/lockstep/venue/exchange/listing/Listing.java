@@ -16,7 +16,10 @@ public final class Listing {
     private static final int SPOT_DECIMALS = 8;
 
     private static final int AVERAGE_DECIMALS = 5;
-    private static final int EXPONENT_MAX = 8;
+    private static final int LOT_EXPONENT_MIN = -8;
+
+    /** A larger lot would be beyond the 92 billion coins of a position. */
+    private static final int EXPONENT_MAX = 10;
 
     /** Prices can be finer than quantities, because money and balances are counted in 10^-8 but a price is only a ratio. */
     private static final int PRICE_EXPONENT_MIN = -16;
@@ -50,7 +53,7 @@ public final class Listing {
                     rules.symbol() + " is listed on " + rules.venue() + ", which the paper venue does not simulate");
         }
         checkExponent(rules, "tick size", rules.priceExponent(), PRICE_EXPONENT_MIN);
-        checkExponent(rules, "lot size", rules.quantityExponent(), -EXPONENT_MAX);
+        checkExponent(rules, "lot size", rules.quantityExponent(), LOT_EXPONENT_MIN);
         if (rules.priceStepTicks() < 1 || rules.quantityStepLots() < 1) {
             throw new IllegalArgumentException(
                     rules.symbol() + ": the price step and the quantity step must be at least 1");
@@ -68,7 +71,7 @@ public final class Listing {
                 BigDecimal.valueOf(contractUnits, -Decimals.MONEY_EXPONENT).stripTrailingZeros();
         contractFactor = contractSize.unscaledValue().longValueExact();
         contractExponent = -contractSize.scale();
-        roomDigits = Math.min(maxRoomDigits, rules.quantityExponent() + EXPONENT_MAX);
+        roomDigits = Math.min(maxRoomDigits, rules.quantityExponent() - LOT_EXPONENT_MIN);
         this.rules = count(rules, new Units(rules.priceExponent(), rules.quantityExponent() - roomDigits));
         quantityDecimals = of == Market.SPOT ? SPOT_DECIMALS : Math.max(0, -rules.quantityExponent());
     }
@@ -138,7 +141,7 @@ public final class Listing {
     public long averageTicks(long notionalUnits, long quantityLots) {
         final int exponent = -notionalExponent();
         return exponent >= 0
-                ? Decimals.product(notionalUnits, 1, exponent) / quantityLots / contractFactor
+                ? Decimals.quotient(notionalUnits, exponent, quantityLots) / contractFactor
                 : notionalUnits / Decimals.product(quantityLots, contractFactor, -exponent);
     }
 

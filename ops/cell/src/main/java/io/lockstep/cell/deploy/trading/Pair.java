@@ -5,8 +5,6 @@ import io.lockstep.codecs.venue.Exchange;
 import io.lockstep.codecs.venue.InstrumentName;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.command.CellConfig;
-import io.lockstep.gatewayingress.feed.InstrumentKey;
-import io.lockstep.venue.VenueConfig;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -68,10 +66,8 @@ public record Pair(String exchange, String base, String quote, boolean isPerpetu
     }
 
     public CellConfig.Instrument instrument(int id) {
-        final InstrumentKey key = VenueConfig.symbols(
-                        exchange, List.of((isPerpetual ? "usdm:" : "spot:") + base + quote))
-                .getFirst();
-        return new CellConfig.Instrument(id, key.venue(), key.symbol());
+        return new CellConfig.Instrument(
+                id, venue(), VenueRegistry.market(venue()).symbol(base, quote));
     }
 
     /** Without the exchange. */
