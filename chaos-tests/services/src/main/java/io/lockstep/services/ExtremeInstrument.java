@@ -39,6 +39,7 @@ public record ExtremeInstrument(
         BINANCE_USDM 1MBABYDOGEUSDT      1MBABYDOGE      USDT 0.001        1e-7    1        1        900000000   5      1
         BINANCE_USDM 4USDT               4               USDT 0.02         0.00001 1        1        30000000    5      1
         BINANCE_USDM 币安人生USDT            币安人生            USDT 0.2          0.00001 1        1        4000000     5      1
+        BINANCE_USDM 我踏马来了USDT          我踏马来了           USDT 0.02         0.00001 1        1        30000000    5      1
         BINANCE_USDM BTCU                BTC             U    100000       0.1     0.001    0.001    1000        100    1
         BINANCE_USDM BTCUSDT_991225      BTC             USDT 100000       0.1     0.001    0.001    500         5      1
         BYBIT_SPOT   BTCUSDT             BTC             USDT 100000       0.1     0.000001 0.000001 230         5      1
@@ -53,9 +54,12 @@ public record ExtremeInstrument(
         OKX_SPOT     BTC-USDT            BTC             USDT 100000       0.1     1e-8     0.00001  9999999999  0      1
         OKX_SPOT     YFI-USDT            YFI             USDT 5000         1       0.000001 0.0001   1e12        0      1
         OKX_SPOT     BABYDOGE-USDT       BABYDOGE        USDT 2e-9         1e-12   1        1e9      1e16        0      1
+        OKX_SPOT     LUNA-USDT           LUNA            USDT 0.00002      1e-8    0.000001 0.01     1e12        0      1
+        OKX_SPOT     LTC-OKB             LTC             OKB  4            0.001   0.000001 0.01     1e12        0      1
         OKX_SWAP     BTC-USDT-SWAP       BTC             USDT 100000       0.1     0.01     0.01     1e8         0      0.01
         OKX_SWAP     YFI-USDT-SWAP       YFI             USDT 5000         1       1        1        1e8         0      0.0001
         OKX_SWAP     1INCH-USDT-SWAP     1INCH           USDT 0.25         0.0001  1        1        1e8         0      1
+        OKX_SWAP     EWJ-USD_UM-SWAP     EWJ             USD  90           0.01    1        1        1e8         0      1
         OKX_SWAP     DOGE-USDT-SWAP      DOGE            USDT 0.2          0.00001 0.01     0.01     1e8         0      1000
         OKX_SWAP     SHIB-USDT-SWAP      SHIB            USDT 0.00001      1e-9    0.1      0.1      1e11        0      1e6
         OKX_SWAP     PEPE-USDT-SWAP      PEPE            USDT 0.00001      1e-9    0.1      0.1      1e8         0      1e7
@@ -109,7 +113,7 @@ public record ExtremeInstrument(
 
     /** Binance appends the delivery date to the symbol of a dated contract. */
     public boolean isDated() {
-        return symbol.contains("_");
+        return symbol.matches(".*_\\d{6}");
     }
 
     /** The JSON object that the exchange lists for the instrument. */
@@ -125,7 +129,8 @@ public record ExtremeInstrument(
                 'priceFilter':{'tickSize':'<tick>','minPrice':'<tick>','maxPrice':'<maxPrice>'},
                 'lotSizeFilter':{'basePrecision':'<step>','qtyStep':'<step>','minOrderQty':'<min>','maxOrderQty':'<max>',
                 'maxMktOrderQty':'<max>','maxMarketOrderQty':'<max>','minOrderAmt':'<notional>','minNotionalValue':'<notional>'}}""";
-            default -> """
+            default ->
+                """
                 {'symbol':'<symbol>','baseAsset':'<base>','quoteAsset':'<quote>','marginAsset':'<quote>','status':'TRADING',
                 'contractType':'%s','deliveryDate':%d,'pricePrecision':%d,'quantityPrecision':%d,
                 'filters':[{'filterType':'PRICE_FILTER','tickSize':'<tick>','minPrice':'<tick>','maxPrice':'<maxPrice>'},
@@ -133,10 +138,10 @@ public record ExtremeInstrument(
                 {'filterType':'MARKET_LOT_SIZE','stepSize':'<step>','minQty':'<min>','maxQty':'<max>'},
                 {'filterType':'NOTIONAL','minNotional':'<notional>','maxNotional':'90000000000'},
                 {'filterType':'PERCENT_PRICE','multiplierUp':'1.15','multiplierDown':'0.85'}]}""".formatted(
-                            isDated() ? "CURRENT_QUARTER" : "PERPETUAL",
-                            isDated() ? 4_101_868_800_000L : 4_133_404_800_000L,
-                            tick.scale(),
-                            step.scale());
+                                isDated() ? "CURRENT_QUARTER" : "PERPETUAL",
+                                isDated() ? 4_101_868_800_000L : 4_133_404_800_000L,
+                                tick.scale(),
+                                step.scale());
         };
         return entry.replace("\n", "")
                 .replace('\'', '"')

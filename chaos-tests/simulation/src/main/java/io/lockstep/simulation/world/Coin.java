@@ -4,6 +4,7 @@ import io.lockstep.codecs.log.InstrumentDefinedEncoder;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.services.ExtremeInstrument;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -22,7 +23,7 @@ public record Coin(String name, long ticks, int tickExponent, int lotExponent) {
             .filter(each -> !VenueRegistry.isSpot(each.venue())
                     && each.quote().equals("USDT")
                     && !each.base().equals("BTC")
-                    && each.base().length() <= InstrumentDefinedEncoder.baseAssetLength()
+                    && each.base().getBytes(StandardCharsets.UTF_8).length <= InstrumentDefinedEncoder.baseAssetLength()
                     && each.price().compareTo(LOWEST_PRICE) >= 0)
             .toList();
 
