@@ -44,6 +44,11 @@ final class LogNames {
     }
 
     private static int bytes(String name) {
-        return name.getBytes(StandardCharsets.UTF_8).length;
+        for (int i = 0; i < name.length(); i++) {
+            if (name.charAt(i) > Byte.MAX_VALUE) {
+                return name.getBytes(StandardCharsets.UTF_8).length;
+            }
+        }
+        return name.length();
     }
 }

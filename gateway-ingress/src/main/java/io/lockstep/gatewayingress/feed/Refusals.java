@@ -25,7 +25,7 @@ public final class Refusals {
     public Optional<FeedInstrument> read(InstrumentKey key, Entry entry) {
         try {
             final FeedInstrument instrument = entry.read();
-            if (Units.withRoom(instrument).count(instrument) == null) {
+            if (!Units.hasRoom(instrument)) {
                 throw new RulesException(key.symbol() + " has a price step or quantity step that is too large");
             }
             if (!LogNames.fit(instrument)) {

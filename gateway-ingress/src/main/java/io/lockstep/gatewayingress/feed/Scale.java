@@ -1,7 +1,5 @@
 package io.lockstep.gatewayingress.feed;
 
-import java.math.BigInteger;
-
 /** From a unit of 10^one exponent to one of 10^another; numbers that are not negative. */
 final class Scale {
     /** Where there is no such number. */
@@ -40,9 +38,12 @@ final class Scale {
 
     /** The smallest multiple of a step that is a whole number of units; {@link #NONE} if no number holds it. */
     long wholeStep(long step) {
-        final long units =
-                step / BigInteger.valueOf(step).gcd(BigInteger.valueOf(divisor)).longValue();
+        final long units = step / gcd(step, divisor);
         return units <= Long.MAX_VALUE / factor ? units * factor : NONE;
+    }
+
+    private static long gcd(long a, long b) {
+        return b == 0 ? a : gcd(b, a % b);
     }
 
     /** As {@link #down}, but at least as much. */

@@ -33,6 +33,12 @@ public record Units(int priceExponent, int quantityExponent) {
                 instrument.quantityExponent());
     }
 
+    /** Whether the price step fits such units. The quantity step always does, because the lot stays the same. */
+    static boolean hasRoom(FeedInstrument instrument) {
+        final Scale price = new Scale(instrument.priceExponent(), withRoom(instrument).priceExponent);
+        return price.exact(instrument.priceStepTicks()) != Scale.NONE;
+    }
+
     /** An instrument counted in such units. */
     public static FeedInstrument withRoomIn(FeedInstrument instrument) {
         return Objects.requireNonNull(withRoom(instrument).count(instrument));

@@ -9,10 +9,9 @@ import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.gatewayingress.feed.protocol.Decimals;
 import io.lockstep.gatewayingress.feed.protocol.JsonValues;
 import io.lockstep.gatewayingress.feed.protocol.RulesException;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -105,7 +104,14 @@ final class SymbolRules {
     }
 
     private static List<String> values(Map<String, String> filter, String... names) {
-        return Arrays.stream(names).map(filter::get).filter(Objects::nonNull).toList();
+        final List<String> values = new ArrayList<>(names.length);
+        for (final String name : names) {
+            final String value = filter.get(name);
+            if (value != null) {
+                values.add(value);
+            }
+        }
+        return values;
     }
 
     FeedInstrument toInstrument(InstrumentKey key) throws RulesException {

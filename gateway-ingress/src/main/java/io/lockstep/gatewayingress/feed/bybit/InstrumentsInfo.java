@@ -32,6 +32,8 @@ public final class InstrumentsInfo {
 
     private static final int MAX_PAGES = 20;
 
+    private static final int TYPICAL_FIELDS = 48;
+
     private final Map<String, String> envelope = new HashMap<>();
     private final Map<String, Map<String, String>> bySymbol = new HashMap<>();
 
@@ -123,7 +125,7 @@ public final class InstrumentsInfo {
                 flatten(json, fields);
             } else if (value == JsonToken.START_ARRAY && name.equals("list")) {
                 while (Json.nextObject(json)) {
-                    final Map<String, String> entry = new HashMap<>();
+                    final Map<String, String> entry = HashMap.newHashMap(TYPICAL_FIELDS);
                     flatten(json, entry);
                     bySymbol.put(entry.getOrDefault("symbol", ""), entry);
                 }

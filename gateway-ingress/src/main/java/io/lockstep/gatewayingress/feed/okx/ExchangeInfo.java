@@ -17,6 +17,8 @@ import java.util.Map;
 
 /** Reads the rules of instruments from the body of {@code /api/v5/public/instruments}. */
 public final class ExchangeInfo {
+    private static final int TYPICAL_FIELDS = 48;
+
     private ExchangeInfo() {}
 
     /**
@@ -88,7 +90,7 @@ public final class ExchangeInfo {
 
     private static void readEntries(JsonParser json, List<Map<String, String>> entries) throws IOException {
         while (Json.nextObject(json)) {
-            final Map<String, String> entry = new HashMap<>();
+            final Map<String, String> entry = HashMap.newHashMap(TYPICAL_FIELDS);
             while (json.nextToken() == JsonToken.FIELD_NAME) {
                 final String name = json.currentName();
                 if (json.nextToken() == JsonToken.VALUE_STRING) {

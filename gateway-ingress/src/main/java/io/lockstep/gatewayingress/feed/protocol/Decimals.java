@@ -90,7 +90,8 @@ public final class Decimals {
 
     private static long append(long value, char digit) {
         final int units = digit - '0';
-        return value < 0 || value > (Long.MAX_VALUE - units) / 10 ? TOO_BIG : value * 10 + units;
+        final long appended = value * 10 + units;
+        return value < 0 || value > Long.MAX_VALUE / 10 || appended < 0 ? TOO_BIG : appended;
     }
 
     private static boolean isDigit(char c) {
