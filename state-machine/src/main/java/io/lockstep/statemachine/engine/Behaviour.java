@@ -362,7 +362,15 @@ public enum Behaviour {
     CLOSEST_SAMPLE(
             11,
             "A sample of a busy account is compared with the moment that needs the least rounding.",
-            "Trades of millions of cheap coins allow much rounding. A fee that a sample lacked was booked as rounding, and the account halted later.");
+            "Trades of millions of cheap coins allow much rounding. A fee that a sample lacked was booked as rounding, and the account halted later."),
+    UNREADABLE_RULES(
+            11,
+            "A feed that cannot read an instrument's trading rules can confirm the last ones. Entries are then rejected as before a delisting, and exits work.",
+            "After a restart of the feed, such an instrument had no prices, so its stops did not trigger."),
+    BOOKMARKED_FUNDING(
+            11,
+            "An account's bookmark lists the latest funding payments as well as the transfers.",
+            "A gateway that took over could book one of the rows that share an id twice, and miss another.");
 
     private final int level;
     private final String what;

@@ -137,7 +137,7 @@ public enum RejectReason {
     VENUE_UNREACHABLE("not sent: the connection to the venue was down, or the request was lost on the way"),
     VENUE_RATE_LIMIT("not sent: it would have exceeded the venue's rate limit"),
     GATEWAY_BLOCKED(
-            "not sent: a kill file, the gateway's last check or its full disk blocked it; see the gateway's log"),
+            "not sent: a kill file, the gateway's last check, its full disk or unreadable account data blocked it; see the gateway's log"),
     NO_BUDGET(
             "the budget from the firm's risk service has expired, or does not include the account: only reducing orders pass",
             "Check the firm's risk service: lockstep risk status."),
@@ -170,8 +170,8 @@ public enum RejectReason {
             "another owner has a backstop on this derivative position, and one could close the other's part while the cell is down",
             "Trade on another account, or raise the limit BACKSTOP_OWNERS."),
     DELISTING(
-            "the venue has announced the instrument's delisting, so only reducing orders pass",
-            "Close the position, and remove the instrument from its strategies."),
+            "the venue has announced the instrument's delisting, or its trading rules are unreadable, so only reducing orders pass",
+            "See lockstep status. Before a delisting, close the position, and remove the instrument from its strategies."),
     LEVERAGE_PENDING("the venue has not yet confirmed the requested leverage", "Check the gateway's log."),
     LEVERAGE_DIFFERS(
             "the venue's leverage or margin mode is not the requested one, or another owner's trade keeps it from changing",

@@ -32,7 +32,7 @@ public final class HedgeCauses {
             case "NO_GATEWAY" ->
                 "no gateway serves its account. lockstep status shows whether the gateway or the exchange is down";
             case "GATEWAY_BLOCKED" ->
-                "a kill file or a full disk blocks the gateway, or the exchange rejects the account's requests. See lockstep status";
+                "a kill file, a full disk or unreadable account data blocks the gateway, or the exchange rejects the account's requests. See lockstep status";
             case "VENUE_UNREACHABLE" -> "the gateway has no connection to its exchange. Read the gateway's log";
             case "VENUE_RATE_LIMIT" -> "the exchange's rate limit is used up. It continues when the limit resets";
             case "GATEWAY_FAILOVER" ->

@@ -47,6 +47,8 @@ public enum Obstacle {
             "If this lasts, see lockstep status and the gateway's log"),
     INSTRUMENT_CLOSED("the venue does not trade %s", "If it was delisted, remove it from the strategy"),
     DELISTING("the venue is delisting %s", "Close the position, and remove it from the strategy"),
+    UNREADABLE_RULES(
+            "the trading rules of %s are unreadable", "See the feed's log. Exits continue with the last rules"),
     LEVERAGE("the leverage of %s is not the requested one, or is above its limit", "See lockstep command leverage"),
     SHARED_LEVERAGE(
             "another owner's trade on %s has another leverage",

@@ -242,7 +242,7 @@ public final class Obstacles {
                 || (instrument.expiryNs() != 0 && nowNs >= instrument.expiryNs())) {
             return Obstacle.INSTRUMENT_CLOSED;
         } else if (instrument.isDelisting() && state.levels().has(Behaviour.VENUE_EVENTS)) {
-            return Obstacle.DELISTING;
+            return instrument.hasUnreadableRules() ? Obstacle.UNREADABLE_RULES : Obstacle.DELISTING;
         } else if (SharedLeverage.isBlocked(state.shards(), shard, strategyId)) {
             return Obstacle.SHARED_LEVERAGE;
         } else if (!SharedLeverage.differsFor(shard, strategyId) && hasWrongLeverage(shard, strategyId)) {

@@ -28,6 +28,9 @@ public enum ShardWarning {
     DELISTING(
             "Trading in %s ends soon",
             "The venue then settles open positions. Close them earlier, and remove the instrument from its strategies."),
+    UNREADABLE_RULES(
+            "The trading rules of %s are unreadable",
+            "Entries are rejected, and exits use the last rules. The feed's log has the reason."),
     CLOSED("The venue does not trade %s", "No stop can close its position until trading resumes."),
     LEVERAGE(
             "The leverage of %s is not the requested one",
@@ -111,7 +114,10 @@ public enum ShardWarning {
                                 case HEDGE_REST -> hedges(shard).anyMatch(position -> hasRest(position, shard));
                                 case DIFFERENT_ASSETS ->
                                     withDifferentAssets(state, shard).findAny().isPresent();
-                                case DELISTING -> endsSoon(shard.instrument());
+                                case DELISTING ->
+                                    endsSoon(shard.instrument())
+                                            && !shard.instrument().hasUnreadableRules();
+                                case UNREADABLE_RULES -> shard.instrument().hasUnreadableRules();
                                 case CLOSED -> lots != 0 && shard.instrument().status() != InstrumentStatus.TRADING;
                                 case LEVERAGE ->
                                     margin.differs() || (request.isPending() && nowNs > request.deadlineNs());

@@ -371,7 +371,10 @@ public final class StoryWorld {
                         .kind(kind(w))
                         .status(word(w, InstrumentStatus.values(), InstrumentStatus.TRADING))
                         .symbol(w[3])
-                        .baseAsset(w[3].startsWith("BNB") ? "BNB" : w[3].startsWith("1000") ? "1000BTC" : "BTC")
+                        .baseAsset(
+                                option(w, "standIn", 0) > 0
+                                        ? ""
+                                        : w[3].startsWith("BNB") ? "BNB" : w[3].startsWith("1000") ? "1000BTC" : "BTC")
                         .quoteAsset("USDT")
                         .settleAsset(kind(w).name().startsWith("INVERSE") ? "BTC" : "USDT")
                         .contractUnits(option(w, "contract", 1) * 100_000_000L)

@@ -74,6 +74,7 @@ record ShardAlerts(EngineState state, Names names, ScopeLabels labels) {
             case DIFFERENT_ASSETS ->
                 alert(shard, warning, Topic.HEDGE_BLOCKED, name + "/assets", ShardWarning.legPrices(state, shard));
             case DELISTING -> delisting(shard);
+            case UNREADABLE_RULES -> alert(shard, warning, Topic.DELISTING, name + "/rules", "");
             case CLOSED -> alert(shard, warning, Topic.DELISTING, name + "/closed", "");
             case LEVERAGE -> alert(shard, warning, Topic.MARGIN, name + "/leverage", margin.text() + ". ");
             case NEAR_LIQUIDATION ->

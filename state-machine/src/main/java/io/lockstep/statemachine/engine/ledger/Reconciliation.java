@@ -62,6 +62,15 @@ public final class Reconciliation {
             shard.owners().funding().onPayment(amountUnits, paidNs);
             out.positionChanged(shard);
         }
+        if (booked && levels.has(Behaviour.BOOKMARKED_FUNDING)) {
+            shard.account()
+                    .bookmark()
+                    .onTransfer(
+                            transactionId,
+                            amountUnits,
+                            venueTimeNs,
+                            shard.instrument().settleAssetId());
+        }
         return finish(shard.account(), transactionId, amountUnits, venueTimeNs, booked);
     }
 

@@ -31,6 +31,24 @@ public final class Books {
 
     /** Defines an instrument, or changes its rules; ids keep their meaning for ever. */
     public RejectReason define(InstrumentDefinition definition) {
+        return defineFully(levels.has(Behaviour.UNREADABLE_RULES) ? orLastRules(definition) : definition);
+    }
+
+    /** A definition without assets, and with the expiry of unreadable rules, stands for the last rules of its symbol. */
+    private InstrumentDefinition orLastRules(InstrumentDefinition definition) {
+        final Book book =
+                definition.expiryNs() == Instrument.UNREADABLE_RULES_NS ? find(definition.instrumentId()) : null;
+        if (book == null
+                || !definition.baseAsset().isEmpty()
+                || !definition.symbol().equals(book.instrument().symbol())) {
+            return definition;
+        }
+        final InstrumentTerms last = book.instrument().terms();
+        return InstrumentTerms.of(
+                last, definition.status(), last.expiryNs() == 0 ? definition.expiryNs() : last.expiryNs());
+    }
+
+    private RejectReason defineFully(InstrumentDefinition definition) {
         final int id = definition.instrumentId();
         if (!Instrument.isUsable(definition, levels.has(Behaviour.NAMES_IN_ANY_SCRIPT))) {
             return RejectReason.INVALID_VALUE;

@@ -14,6 +14,9 @@ public final class Instrument {
     /** Amounts of every asset are in 10 to the power of this. */
     public static final int UNIT_EXPONENT = -8;
 
+    /** The expiry of an instrument whose rules a feed cannot read. It is centuries away, and stops entries like a delisting. */
+    public static final long UNREADABLE_RULES_NS = 9_000_000_000_000_000_000L;
+
     private static final int MAX_EXPONENT = 18;
     private static final long MAX_PPM = 10_000_000;
 
@@ -267,6 +270,10 @@ public final class Instrument {
 
     public long expiryNs() {
         return terms.expiryNs();
+    }
+
+    public boolean hasUnreadableRules() {
+        return expiryNs() == UNREADABLE_RULES_NS;
     }
 
     /** Only a dated future has an expiry before its delisting is announced. */

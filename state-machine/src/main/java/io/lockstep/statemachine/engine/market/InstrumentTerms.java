@@ -27,13 +27,17 @@ public record InstrumentTerms(
         String settleAsset)
         implements InstrumentDefinition {
     static InstrumentTerms of(InstrumentDefinition definition) {
+        return of(definition, definition.status(), definition.expiryNs());
+    }
+
+    static InstrumentTerms of(InstrumentDefinition definition, InstrumentStatus status, long expiryNs) {
         return new InstrumentTerms(
                 definition.instrumentId(),
                 definition.venue(),
                 definition.kind(),
                 definition.priceExponent(),
                 definition.quantityExponent(),
-                definition.status(),
+                status,
                 definition.priceStepTicks(),
                 definition.quantityStepLots(),
                 definition.minQuantityLots(),
@@ -46,7 +50,7 @@ public record InstrumentTerms(
                 definition.makerFeePpm(),
                 definition.takerFeePpm(),
                 definition.fundingIntervalNs(),
-                definition.expiryNs(),
+                expiryNs,
                 definition.symbol(),
                 definition.baseAsset(),
                 definition.quoteAsset(),

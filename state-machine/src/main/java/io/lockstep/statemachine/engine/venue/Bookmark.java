@@ -35,7 +35,7 @@ public final class Bookmark {
         bookedNs = exists() ? Math.max(bookedNs, venueTimeNs) : 0;
     }
 
-    /** Binance spot's stream and history have different ids, so a gateway needs the amounts to recognise a repetition. */
+    /** Binance spot's stream and history have different ids, and rows can share one, so a gateway needs the amounts to recognise a repetition. */
     public void onTransfer(long transactionId, long amountUnits, long venueTimeNs, int assetId) {
         if (!exists()) {
             return;
