@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import org.agrona.DirectBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +39,8 @@ final class Definitions {
     private final Map<Long, FeedInstrument> asked = new HashMap<>();
 
     private final Map<Long, FeedInstrument> defined = new HashMap<>();
+    private final StandIns standIns = new StandIns();
+
     private IntConsumer suspect = _ -> {};
     private boolean isBegun;
 
@@ -49,6 +52,7 @@ final class Definitions {
 
     /** Defines further instruments. Their market data must wait until {@link #isIdle}. */
     void add(List<FeedInstrument> instruments) {
+        instruments.forEach(this::dropStandIn);
         toAsk.addAll(instruments);
     }
 
@@ -62,14 +66,30 @@ final class Definitions {
         suspect = action;
     }
 
+    StandIns standIns() {
+        return standIns;
+    }
+
     /** An instrument has other rules now. */
     void change(FeedInstrument instrument) {
+        dropStandIn(instrument);
         toDefine.add(instrument);
+    }
+
+    /** A stand-in whose units arrive later would stop entries again. */
+    private void dropStandIn(FeedInstrument successor) {
+        final Predicate<FeedInstrument> isStandIn =
+                each -> each.instrumentId() == successor.instrumentId() && StandIns.isStandIn(each);
+        toAsk.removeIf(isStandIn);
+        asked.values().removeIf(isStandIn);
     }
 
     /** Says what there is to say. @return whether the log has answered all that was said first: markets may be told then */
     boolean poll() {
         forgetAnswered();
+        for (FeedInstrument next = standIns.nextQuestion(); next != null; next = standIns.nextQuestion()) {
+            toAsk.add(next);
+        }
         while (!toAsk.isEmpty() && writer.hasRoom(ROOM)) {
             final FeedInstrument next = toAsk.remove();
             asked.put(writer.commit(writer.begin(query).instrumentId(next.instrumentId())), next);
@@ -97,6 +117,7 @@ final class Definitions {
                     "{} of {} is skipped: its names exceed the log's length limit",
                     instrument.symbol(),
                     instrument.venue());
+            standIns.ask(new InstrumentKey(instrument.instrumentId(), instrument.venue(), instrument.symbol()));
         } else if (market.define(instrument)) {
             defined.put(sequence, instrument);
         } else {
@@ -128,7 +149,17 @@ final class Definitions {
                 return false;
             }
             market.settle(instrumentId, units);
-            return toDefine.add(instrument);
+            if (!StandIns.isStandIn(instrument)) {
+                toDefine.add(instrument);
+            } else if (info.symbol().equals(instrument.symbol())
+                    && info.venue().name().equals(instrument.venue().name())) {
+                LOG.warn(
+                        "{} of {} continues with its last trading rules, and takes no entries",
+                        instrument.symbol(),
+                        instrument.venue());
+                toDefine.add(standIns.onUnits(instrument, units));
+            }
+            return true;
         });
         if (!wasAsked) {
             suspect.accept(instrumentId);
@@ -140,7 +171,7 @@ final class Definitions {
             return; // it comes again
         }
         final FeedInstrument unknown = asked.remove(sequence);
-        if (unknown != null) {
+        if (unknown != null && !StandIns.isStandIn(unknown)) {
             if (reason
                     != RejectReason
                             .UNKNOWN_INSTRUMENT) { // an older log tells feeds nothing, and counts as the rules do
@@ -149,8 +180,10 @@ final class Definitions {
             toDefine.add(unknown);
         }
         final FeedInstrument refused = defined.remove(sequence);
-        if (refused != null) {
+        // Before level 11 the engine rejects a stand-in, and keeps the last rules too.
+        if (refused != null && !StandIns.isStandIn(refused)) {
             market.forget(refused.instrumentId());
+            standIns.ask(new InstrumentKey(refused.instrumentId(), refused.venue(), refused.symbol()));
             LOG.error(
                     "{} of {} is skipped: the engine rejected its definition ({}). {}",
                     refused.symbol(),

@@ -214,6 +214,11 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
     }
 
     @Override
+    public Optional<FeedInstrument> standIn(InstrumentKey key) {
+        return definitions.standIns().find(key);
+    }
+
+    @Override
     public void onSessionOpened() {
         market.onSessionOpened();
         writer.onSessionOpened(ProcessClock.epochNs());

@@ -2,6 +2,7 @@ package io.lockstep.gatewayingress.feed;
 
 import io.lockstep.codecs.log.Venue;
 import java.util.List;
+import java.util.Optional;
 
 /** Is told what an exchange sends, beside the market data that a protocol makes of it. */
 public interface LiveListener {
@@ -21,4 +22,9 @@ public interface LiveListener {
 
     /** The exchange changed an instrument's rules. */
     default void onRules(FeedInstrument instrument) {}
+
+    /** A {@link StandIns stand-in} for an instrument whose rules are unreadable. It is called on any thread, and again while it is empty. */
+    default Optional<FeedInstrument> standIn(InstrumentKey key) {
+        return Optional.empty();
+    }
 }

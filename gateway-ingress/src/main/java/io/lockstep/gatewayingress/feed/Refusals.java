@@ -1,6 +1,9 @@
 package io.lockstep.gatewayingress.feed;
 
 import io.lockstep.gatewayingress.feed.protocol.RulesException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -40,9 +43,27 @@ public final class Refusals {
         }
     }
 
-    /** An instrument that is no longer listed is no longer refused. */
-    public void onUnlisted(InstrumentKey key) {
-        reasons.remove(key.instrumentId());
+    /**
+     * An instrument that is no longer listed is no longer refused, unless it may be an entry whose symbol is unreadable.
+     *
+     * @param listed the symbols of all entries; a missing one is empty
+     */
+    public void onUnlisted(InstrumentKey key, Collection<String> listed) {
+        if (listed.stream().allMatch(symbol -> symbol.chars().anyMatch(Character::isUpperCase))) {
+            reasons.remove(key.instrumentId());
+        } else {
+            reasons.put(key.instrumentId(), key.symbol() + " is not listed, or is the entry without a readable symbol");
+        }
+    }
+
+    /** Adds a stand-in for each refused instrument that the log has, so that its prices and stops continue. */
+    public List<FeedInstrument> withStandIns(
+            List<FeedInstrument> read, List<InstrumentKey> keys, LiveListener listener) {
+        final List<FeedInstrument> all = new ArrayList<>(read);
+        keys.stream()
+                .filter(key -> reasons.containsKey(key.instrumentId()))
+                .forEach(key -> listener.standIn(key).ifPresent(all::add));
+        return all;
     }
 
     /** By instrument id. Each reason starts with the symbol. */

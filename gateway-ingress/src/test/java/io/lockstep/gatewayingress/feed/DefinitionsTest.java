@@ -20,12 +20,15 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A feed is started again on another day, with other rules: the log goes on counting as it began. */
 class DefinitionsTest {
@@ -36,6 +39,8 @@ class DefinitionsTest {
     private static final class Log {
         private @Nullable Units units;
         private boolean isOld;
+        private boolean rejectsStandIns;
+        private String symbol = "AVAUSDT";
         private boolean losesAnswers;
     }
 
@@ -50,9 +55,9 @@ class DefinitionsTest {
         private long lastSequence;
         private long nowNs = STEP_NS;
 
-        Day(Log log, FeedInstrument instrument) {
+        Day(Log log, FeedInstrument... instruments) {
             this.log = log;
-            definitions = new Definitions(writer, market, List.of(instrument));
+            definitions = new Definitions(writer, market, List.of(instruments));
             writer.onSessionOpened(nowNs);
         }
 
@@ -118,6 +123,12 @@ class DefinitionsTest {
                     if (log.units != null && !log.units.equals(units)) {
                         return RejectReason.CONFLICTING_DEFINITION;
                     }
+                    if (!defined.baseAsset().equals("AVA")) {
+                        written.add("asset '" + defined.baseAsset() + "'");
+                        return defined.baseAsset().isEmpty() && !log.rejectsStandIns
+                                ? RejectReason.NONE
+                                : RejectReason.INVALID_VALUE;
+                    }
                     log.units = units;
                     written.add("step " + defined.priceStepTicks() + " of 10^" + defined.priceExponent());
                 }
@@ -144,6 +155,8 @@ class DefinitionsTest {
                 new InstrumentInfoEncoder()
                         .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
                         .instrumentId(AVA)
+                        .venue(io.lockstep.codecs.outbox.Venue.BINANCE_SPOT)
+                        .symbol(log.symbol)
                         .priceExponent((byte) units.priceExponent())
                         .quantityExponent((byte) units.quantityExponent());
                 definitions.onMessage(buffer, 0);
@@ -264,5 +277,37 @@ class DefinitionsTest {
         final Day duringAnUpgrade = new Day(old, filtered);
         assertThat(duringAnUpgrade.begin()).isTrue();
         assertThat(duringAnUpgrade.quote(712, 713)).containsExactly("step 1 of 10^-3", "712 to 713");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldContinueWithAStandInIfTheEngineRejectsTheRules(boolean rejectsStandIns) {
+        final Log log = new Log();
+        log.units = new Units(-5, -1);
+        log.rejectsStandIns = rejectsStandIns;
+        final FeedInstrument good = stepOf(-3);
+        final FeedInstrument garbled = new FeedInstrument(
+                AVA, good.venue(), good.kind(), good.symbol(), "x ", "USDT", -3, -1, 1, 1, 1, 9, 0, good.terms());
+        final Day day = new Day(log, garbled);
+        day.market.hear(garbled);
+
+        assertThat(day.begin()).isTrue();
+        assertThat(day.quote(712, 713)).containsExactly("asset 'x '", "asset ''", "71200 to 71300");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"AVAUSDT", "OTHERUSDT"})
+    void shouldOfferAStandInOnlyForTheSymbolThatTheLogHas(String logged) {
+        final Log log = new Log();
+        log.units = new Units(-5, -1);
+        log.symbol = logged;
+        final Day day = new Day(log);
+        final InstrumentKey key = new InstrumentKey(AVA, Venue.BINANCE_SPOT, "AVAUSDT");
+
+        assertThat(day.definitions.standIns().find(key)).isEmpty();
+        assertThat(day.begin()).isTrue();
+
+        assertThat(day.definitions.standIns().find(key).map(Units::withRoomIn).map(Units::of))
+                .isEqualTo(Optional.of(log.units).filter(_ -> logged.equals(key.symbol())));
     }
 }

@@ -2,6 +2,7 @@ package io.lockstep.gatewayingress.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.codecs.log.InstrumentStatus;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.bybit.InstrumentsInfo;
 import io.lockstep.gatewayingress.feed.okx.ExchangeInfo;
@@ -42,7 +43,11 @@ final class InstrumentListsTest {
             "'9000000000000000000'",
             "9000000000000000000",
             "'99999999999999999999999'",
-            "'0.0000000000000000000001'");
+            "'0.0000000000000000000001'",
+            "9".repeat(2_000),
+            "'" + "9".repeat(20_000) + "'",
+            "[".repeat(2_000) + "]".repeat(2_000),
+            "{'a':".repeat(50) + 1 + "}".repeat(50));
 
     private final Refusals refusals = new Refusals();
 
@@ -95,10 +100,13 @@ final class InstrumentListsTest {
         for (final String entry : damaged) {
             final List<FeedInstrument> found = readBetween(venue, entry);
             assertThat(found).as(entry).startsWith(all.getFirst()).endsWith(all.getLast());
+            assertThat(found).as(entry).allMatch(each -> each.terms().status() == InstrumentStatus.TRADING);
             assertThat(refusals.reasons().keySet())
                     .as(entry)
                     .isEqualTo(
-                            found.size() == 2 && entry.matches(".*'(symbol|instId)':'BUSDT'.*") ? Set.of(1) : Set.of());
+                            found.size() == 2 && (!DAMAGE.contains(entry) || entry.startsWith("{"))
+                                    ? Set.of(1)
+                                    : Set.of());
         }
     }
 

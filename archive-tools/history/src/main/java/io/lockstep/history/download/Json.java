@@ -1,18 +1,26 @@
 package io.lockstep.history.download;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.lockstep.gatewayingress.feed.protocol.OversizedValues;
 import io.lockstep.history.cache.Row;
 import io.lockstep.history.cache.TimeRange;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Strict access to the values of a venue's response. A missing or malformed value is an error, never a zero. */
 public final class Json {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final ObjectMapper MAPPER = new ObjectMapper(JsonFactory.builder()
+            .streamReadConstraints(
+                    StreamReadConstraints.builder().maxNestingDepth(16).build())
+            .build());
     private static final Pattern DECIMAL = Pattern.compile("-?\\d{1,22}(\\.\\d{1,40})?([eE]-?\\d{1,2})?");
     private static final int MAX_EXCERPT = 120;
 
@@ -20,9 +28,20 @@ public final class Json {
 
     public static JsonNode parse(Http.Response response) throws IOException {
         try {
-            return MAPPER.readTree(response.body());
+            return readTree(response.body());
         } catch (com.fasterxml.jackson.core.JacksonException e) {
             throw new IOException(response.describe(), e);
+        }
+    }
+
+    /** A value beyond the parser's limits becomes text that is no number, so that only its own row is invalid. */
+    private static JsonNode readTree(String text) throws IOException {
+        try {
+            return MAPPER.readTree(text);
+        } catch (StreamConstraintsException _) {
+            final byte[] body = text.getBytes(StandardCharsets.UTF_8);
+            return MAPPER.readTree(OversizedValues.replace(
+                    body, body.length, MAPPER.getFactory().streamReadConstraints(), "\"?\""));
         }
     }
 

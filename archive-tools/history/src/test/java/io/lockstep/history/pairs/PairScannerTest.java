@@ -157,6 +157,34 @@ final class PairScannerTest {
         assertThat(warnings).singleElement().asString().startsWith("XAU").contains(reason);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "okx, instId state ctType last bidPx askPx open24h volCcy24h tickSz expTime instCategory",
+        "bybit, symbol baseCoin quoteCoin status lastPrice bid1Price ask1Price prevPrice24h turnover24h priceFilter",
+        "binance, symbol baseAsset quoteAsset status lastPrice bidPrice askPrice openPrice quoteVolume filters"
+    })
+    void shouldKeepTheOtherPairWhicheverFieldOfATickerIsDamaged(String exchange, String fields) throws IOException {
+        final List<String> damages = List.of(
+                "null",
+                "true",
+                "{}",
+                "''",
+                "'x?'",
+                "9".repeat(2_000),
+                "'" + "9".repeat(20_000) + "'",
+                "[".repeat(2_000) + "]".repeat(2_000));
+        for (final String field : fields.split(" ", -1)) {
+            for (final String damage : damages) {
+                respondAs(exchange, "'" + field + "':" + damage);
+
+                assertThat(select(exchange, "perpetual USDT"))
+                        .as(field)
+                        .map(Ticker::base)
+                        .contains("ETH");
+            }
+        }
+    }
+
     /** Lists ETH, and XAU with further fields. Each row serves as both instrument and ticker. */
     private void respondAs(String exchange, String fields) {
         final String row = switch (exchange) {

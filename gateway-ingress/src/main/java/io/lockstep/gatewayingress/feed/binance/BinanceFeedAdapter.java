@@ -43,7 +43,8 @@ public final class BinanceFeedAdapter implements FeedAdapter {
             throws IOException {
         final UnknownFields unknown = new UnknownFields();
         final BinanceRules rules = new BinanceRules(place, settings, plan.keys(), plan.listener());
-        final List<FeedInstrument> instruments = rules.load(unknown);
+        final List<FeedInstrument> instruments =
+                rules.refusals().withStandIns(rules.load(unknown), plan.keys(), plan.listener());
         final List<FeedInstrument> scaled = plan.scaled(instruments);
         final BinanceFeed feed = new BinanceFeed(
                 place, settings, rules, scaled, plan.settings(), plan.target().open(scaled), plan.listener(), unknown);

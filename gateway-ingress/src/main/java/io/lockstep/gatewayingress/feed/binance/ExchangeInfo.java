@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Reads the rules of instruments from the body of an exchangeInfo: spot's {@code /api/v3/exchangeInfo} and USD-M's
@@ -52,9 +53,9 @@ public final class ExchangeInfo {
         if (length > FeedLimits.EXCHANGE_INFO_BYTES) {
             throw new RulesException("an exchangeInfo of " + length + " bytes is too long");
         }
-        final Map<String, SymbolRules> listed = new HashMap<>();
-        try (JsonParser json = Json.EXCHANGE_INFO.createParser(body, 0, length)) {
-            readBody(json, listed, unknown);
+        final Map<String, SymbolRules> listed;
+        try {
+            listed = Json.readList(body, length, json -> readBody(json, unknown));
         } catch (RulesException e) {
             throw e;
         } catch (IOException e) {
@@ -67,14 +68,14 @@ public final class ExchangeInfo {
             if (key.venue() == venue && rules != null) {
                 refusals.read(key, () -> rules.toInstrument(key)).ifPresent(found::add);
             } else if (key.venue() == venue) {
-                refusals.onUnlisted(key);
+                refusals.onUnlisted(key, listed.keySet());
             }
         }
         return found;
     }
 
-    private static void readBody(JsonParser json, Map<String, SymbolRules> listed, UnknownFields unknown)
-            throws IOException {
+    private static Map<String, SymbolRules> readBody(JsonParser json, UnknownFields unknown) throws IOException {
+        final Map<String, SymbolRules> listed = new HashMap<>();
         boolean hasSymbols = false;
         expect(json.nextToken() == JsonToken.START_OBJECT, "the body is not an object");
         while (json.nextToken() == JsonToken.FIELD_NAME) {
@@ -89,13 +90,12 @@ public final class ExchangeInfo {
             expect(json.currentToken() == JsonToken.START_ARRAY, "symbols is not an array");
             while (Json.nextObject(json)) {
                 final SymbolRules rules = readSymbol(json, unknown);
-                if (rules.symbol != null) {
-                    listed.put(rules.symbol, rules);
-                }
+                listed.put(Objects.requireNonNullElse(rules.symbol, ""), rules);
             }
         }
         expect(hasSymbols, "there are no symbols");
         expect(json.nextToken() == null, "unexpected data after the JSON document");
+        return listed;
     }
 
     private static SymbolRules readSymbol(JsonParser json, UnknownFields unknown) throws IOException {

@@ -34,11 +34,14 @@ public final class FundingInfo {
     public static List<FeedInstrument> apply(byte[] body, List<FeedInstrument> instruments, UnknownFields unknown)
             throws RulesException {
         final Map<String, Long> hours = new HashMap<>();
-        try (JsonParser json = Json.EXCHANGE_INFO.createParser(body)) {
-            expect(json.nextToken() == JsonToken.START_ARRAY, "the body is not an array");
-            while (Json.nextObject(json)) {
-                readSymbol(json, hours, unknown);
-            }
+        try {
+            Json.readList(body, body.length, json -> {
+                expect(json.nextToken() == JsonToken.START_ARRAY, "the body is not an array");
+                while (Json.nextObject(json)) {
+                    readSymbol(json, hours, unknown);
+                }
+                return hours;
+            });
         } catch (RulesException e) {
             throw e;
         } catch (IOException e) {

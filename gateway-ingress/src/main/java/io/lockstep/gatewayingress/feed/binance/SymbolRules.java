@@ -8,10 +8,12 @@ import io.lockstep.gatewayingress.feed.FeedTerms;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.gatewayingress.feed.protocol.Decimals;
 import io.lockstep.gatewayingress.feed.protocol.JsonValues;
+import io.lockstep.gatewayingress.feed.protocol.RuleFields;
 import io.lockstep.gatewayingress.feed.protocol.RulesException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,23 @@ import org.jspecify.annotations.Nullable;
  * <p>Of fees it says nothing. Nor of how often funding is paid: that is {@link FundingInfo}'s, and eight hours here.
  */
 final class SymbolRules {
+    private static final Set<String> CLOSED_STATES = Set.of(
+            "PRE_TRADING",
+            "POST_TRADING",
+            "END_OF_DAY",
+            "HALT",
+            "AUCTION_MATCH",
+            "BREAK",
+            "PENDING_TRADING",
+            "PRE_DELIVERING",
+            "DELIVERING",
+            "DELIVERED",
+            "PRE_SETTLE",
+            "SETTLING",
+            "CLOSE",
+            "TRADING_HALT",
+            "TRADING_CANCEL_ONLY");
+
     private static final int UNITS_EXPONENT = -8;
     private static final int PPM_EXPONENT = -6;
     private static final long PPM = 1_000_000;
@@ -151,13 +170,12 @@ final class SymbolRules {
                 expiryNs());
     }
 
-    /** What is not known to be open is closed: a break, a delivery, or a word that is new. */
-    private InstrumentStatus instrumentStatus() {
-        return switch (status == null ? "" : status) {
-            case "TRADING" -> InstrumentStatus.TRADING;
-            case "CANCEL_ONLY" -> InstrumentStatus.CANCEL_ONLY;
-            default -> InstrumentStatus.CLOSED;
-        };
+    private InstrumentStatus instrumentStatus() throws RulesException {
+        final String text = status == null ? "" : status;
+        return text.equals("CANCEL_ONLY")
+                ? InstrumentStatus.CANCEL_ONLY
+                : new RuleFields(String.valueOf(symbol), Map.of("status", text))
+                        .status("status", "TRADING", CLOSED_STATES);
     }
 
     /** A largest order that no number holds is none. */

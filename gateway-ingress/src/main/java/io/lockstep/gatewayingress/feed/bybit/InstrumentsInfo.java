@@ -3,7 +3,6 @@ package io.lockstep.gatewayingress.feed.bybit;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.lockstep.codecs.log.InstrumentKind;
-import io.lockstep.codecs.log.InstrumentStatus;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FeedFilters;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
@@ -21,6 +20,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** Reads trading rules from {@code /v5/market/instruments-info}. */
@@ -31,6 +31,8 @@ public final class InstrumentsInfo {
     }
 
     private static final int MAX_PAGES = 20;
+    private static final Set<String> CLOSED_STATES =
+            Set.of("PendingOpen", "PreLaunch", "Settling", "Delivering", "Closed");
 
     private static final int TYPICAL_FIELDS = 48;
 
@@ -60,7 +62,7 @@ public final class InstrumentsInfo {
             }
             final Map<String, String> entry = market.bySymbol.get(key.symbol());
             if (entry == null) {
-                refusals.onUnlisted(key);
+                refusals.onUnlisted(key, market.bySymbol.keySet());
             } else {
                 refusals.read(key, () -> instrument(key, new RuleFields(key.symbol(), entry)))
                         .ifPresent(found::add);
@@ -102,9 +104,12 @@ public final class InstrumentsInfo {
     /** Returns the cursor of the next page, which is already percent-encoded. */
     private String readPage(byte[] body) throws RulesException {
         envelope.clear();
-        try (JsonParser json = Json.EXCHANGE_INFO.createParser(body)) {
-            json.nextToken();
-            flatten(json, envelope);
+        try {
+            Json.readList(body, body.length, json -> {
+                json.nextToken();
+                flatten(json, envelope);
+                return envelope;
+            });
         } catch (IOException e) {
             throw new RulesException(
                     "invalid instrument list from Bybit: " + Json.reasonOf(e).meaning(), e);
@@ -161,10 +166,7 @@ public final class InstrumentsInfo {
                 maxLots == 0 ? FeedLimits.TICKS_OR_LOTS : maxLots,
                 rules.bound(isSpot ? "minOrderAmt" : "minNotionalValue", RuleFields.UNITS_EXPONENT),
                 (isSpot ? FeedTerms.spot(rules.text("quoteCoin")) : perpetual(rules))
-                        .withStatus(
-                                rules.text("status").equals("Trading")
-                                        ? InstrumentStatus.TRADING
-                                        : InstrumentStatus.CLOSED),
+                        .withStatus(rules.status("status", "Trading", CLOSED_STATES)),
                 new FeedFilters(
                         rules.bound("minPrice", priceExponent),
                         rules.bound("maxPrice", priceExponent),

@@ -4,9 +4,11 @@ import io.lockstep.codecs.log.InstrumentStatus;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.gatewayingress.feed.Refusals;
+import io.lockstep.gatewayingress.feed.StandIns;
 import io.lockstep.gatewayingress.feed.Units;
 import io.lockstep.process.net.Mailbox;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,7 @@ import org.slf4j.LoggerFactory;
 public final class RulesWatch {
     private static final Logger LOG = LoggerFactory.getLogger(RulesWatch.class);
     static final long RETRY_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long UNREADABLE_RETRY_NS = TimeUnit.MINUTES.toNanos(1);
 
     /** Asks the exchange, and waits for its answer. */
     @FunctionalInterface
@@ -48,9 +51,10 @@ public final class RulesWatch {
     private boolean isReading;
     private boolean wasDown;
     private boolean isSuspect;
+    private boolean hasUnreadable;
 
     /**
-     * @param refusals is kept current by {@code rules}. A refused instrument keeps its last rules, because closing it would block its exits
+     * @param refusals is kept current by {@code rules}. A refused instrument keeps its last rules, but takes no entries. Closing it would block its exits
      * @param instruments with the rules that are known already
      */
     public RulesWatch(
@@ -68,6 +72,7 @@ public final class RulesWatch {
         this.mailbox = mailbox;
         this.changed = changed;
         instruments.forEach(instrument -> known.put(instrument.instrumentId(), instrument));
+        hasUnreadable = !Collections.disjoint(known.keySet(), refusals.reasons().keySet());
     }
 
     /** A connection was lost: exchanges change rules while they are away. */
@@ -96,7 +101,7 @@ public final class RulesWatch {
         if (isReading) {
             return;
         }
-        if (!isUrgent && nowNs - readNs < periodNs) {
+        if (!isUrgent && nowNs - readNs < (hasUnreadable ? Math.min(periodNs, UNREADABLE_RETRY_NS) : periodNs)) {
             if (nowNs - probedNs >= RETRY_NS) {
                 probeClosed(nowNs);
             }
@@ -167,12 +172,18 @@ public final class RulesWatch {
         final Map<Integer, FeedInstrument> listed = new HashMap<>();
         loaded.forEach(instrument -> listed.put(instrument.instrumentId(), instrument));
         final Map<Integer, String> refused = refusals.reasons();
+        hasUnreadable = !Collections.disjoint(known.keySet(), refused.keySet());
         for (final FeedInstrument old : List.copyOf(known.values())) {
             final String reason = refused.get(old.instrumentId());
             if (reason == null) {
                 update(old, listed.getOrDefault(old.instrumentId(), closed(old)));
             } else {
-                LOG.warn("{} of {} keeps its last trading rules: {}", old.symbol(), old.venue(), reason);
+                LOG.warn(
+                        "{} of {} keeps its last trading rules, and takes no entries: {}",
+                        old.symbol(),
+                        old.venue(),
+                        reason);
+                update(old, StandIns.unreadable(old));
             }
         }
     }

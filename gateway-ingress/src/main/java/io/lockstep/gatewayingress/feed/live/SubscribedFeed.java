@@ -203,7 +203,8 @@ public final class SubscribedFeed implements Feed {
     public static FeedFactory.Opened open(Api api, LiveFeeds.Plan plan, LiveSettings settings, LiveStream.Place place)
             throws IOException {
         final Refusals refusals = new Refusals();
-        final List<FeedInstrument> instruments = api.rules(place.venues(), settings, plan.keys(), refusals);
+        final List<FeedInstrument> instruments = refusals.withStandIns(
+                api.rules(place.venues(), settings, plan.keys(), refusals), plan.keys(), plan.listener());
         final SubscribedFeed feed = new SubscribedFeed(api, plan, settings, place, plan.scaled(instruments), refusals);
         return new FeedFactory.Opened(feed, instruments, feed.protocol, place.group(), refusals.reasons());
     }

@@ -51,7 +51,7 @@ public final class ExchangeInfo {
             if (key.venue() == venue && rules != null) {
                 refusals.read(key, () -> rules.toInstrument(key)).ifPresent(found::add);
             } else if (key.venue() == venue) {
-                refusals.onUnlisted(key);
+                refusals.onUnlisted(key, listed.keySet());
             }
         }
         return found;
@@ -63,27 +63,31 @@ public final class ExchangeInfo {
     }
 
     static List<Map<String, String>> entries(byte[] body, int length, String list) throws RulesException {
-        final List<Map<String, String>> entries = new ArrayList<>();
-        String code = "";
-        try (JsonParser json = Json.EXCHANGE_INFO.createParser(body, 0, length)) {
-            expect(json.nextToken() == JsonToken.START_OBJECT, "the body is not an object");
-            while (json.nextToken() == JsonToken.FIELD_NAME) {
-                final String name = json.currentName();
-                final JsonToken value = json.nextToken();
-                if (name.equals("code") && value == JsonToken.VALUE_STRING) {
-                    code = json.getText();
-                } else if (name.equals(list) && value == JsonToken.START_ARRAY) {
-                    readEntries(json, entries);
-                } else {
-                    json.skipChildren();
-                }
-            }
-            expect(json.nextToken() == null, "unexpected data after the JSON document");
+        try {
+            return Json.readList(body, length, json -> entries(json, list));
         } catch (RulesException e) {
             throw e;
         } catch (IOException e) {
             throw new RulesException("malformed JSON: " + Json.reasonOf(e), e);
         }
+    }
+
+    private static List<Map<String, String>> entries(JsonParser json, String list) throws IOException {
+        final List<Map<String, String>> entries = new ArrayList<>();
+        String code = "";
+        expect(json.nextToken() == JsonToken.START_OBJECT, "the body is not an object");
+        while (json.nextToken() == JsonToken.FIELD_NAME) {
+            final String name = json.currentName();
+            final JsonToken value = json.nextToken();
+            if (name.equals("code") && value == JsonToken.VALUE_STRING) {
+                code = json.getText();
+            } else if (name.equals(list) && value == JsonToken.START_ARRAY) {
+                readEntries(json, entries);
+            } else {
+                json.skipChildren();
+            }
+        }
+        expect(json.nextToken() == null, "unexpected data after the JSON document");
         expect(code.equals("0"), "its code is " + (code.isEmpty() ? "missing" : code));
         return entries;
     }

@@ -1,7 +1,6 @@
 package io.lockstep.gatewayingress.feed.okx;
 
 import io.lockstep.codecs.log.InstrumentKind;
-import io.lockstep.codecs.log.InstrumentStatus;
 import io.lockstep.gatewayingress.feed.FeedFilters;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FeedTerms;
@@ -12,6 +11,7 @@ import io.lockstep.gatewayingress.feed.protocol.RuleFields;
 import io.lockstep.gatewayingress.feed.protocol.RulesException;
 import java.math.BigDecimal;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -22,6 +22,9 @@ import java.util.concurrent.TimeUnit;
  * are the limits in dollars (maxLmtAmt, and maxMktSz on spot): the venue rejects larger orders.
  */
 final class SymbolRules {
+    private static final Set<String> CLOSED_STATES =
+            Set.of("suspend", "preopen", "test", "rebase", "settling", "expired", "post_only");
+
     private static final int UNITS_EXPONENT = -8;
 
     private final RuleFields fields;
@@ -111,7 +114,7 @@ final class SymbolRules {
                     "has contracts of " + fields.text("ctValCcy") + ", but its underlying is " + fields.text("uly"));
         }
         return new FeedTerms(
-                fields.text("state").equals("live") ? InstrumentStatus.TRADING : InstrumentStatus.CLOSED,
+                fields.status("state", "live", CLOSED_STATES),
                 settled,
                 0,
                 isSpot ? FeedTerms.AMOUNTS : contractUnits(),

@@ -20,7 +20,24 @@ public final class Json {
     private static final int NUMBER_CHARS = 64;
     private static final int TEXT_CHARS = 1_024;
 
+    /** Reads a document from its start. */
+    public interface Document<T> {
+        T read(JsonParser json) throws IOException;
+    }
+
     private Json() {}
+
+    /** Reads a list of instruments. If a value exceeds the limits, the list is read again with null in its place. */
+    public static <T> T readList(byte[] body, int length, Document<T> document) throws IOException {
+        try (JsonParser json = EXCHANGE_INFO.createParser(body, 0, length)) {
+            return document.read(json);
+        } catch (StreamConstraintsException _) {
+            try (JsonParser json = EXCHANGE_INFO.createParser(
+                    OversizedValues.replace(body, length, EXCHANGE_INFO.streamReadConstraints(), "null"))) {
+                return document.read(json);
+            }
+        }
+    }
 
     /** Advances to the next object in an array, past any other elements. Returns false at the end of the array. */
     public static boolean nextObject(JsonParser json) throws IOException {

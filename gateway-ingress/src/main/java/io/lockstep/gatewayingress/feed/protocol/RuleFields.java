@@ -1,6 +1,8 @@
 package io.lockstep.gatewayingress.feed.protocol;
 
+import io.lockstep.codecs.log.InstrumentStatus;
 import java.util.Map;
+import java.util.Set;
 
 /** The fields of one instrument's trading rules, by name. Errors name the instrument and the field. */
 public record RuleFields(String symbol, Map<String, String> entry) {
@@ -52,6 +54,14 @@ public record RuleFields(String symbol, Map<String, String> entry) {
             throw failure("has no " + name);
         }
         return value;
+    }
+
+    /** An unknown value is an error, because closing the instrument would block its exits. */
+    public InstrumentStatus status(String name, String trading, Set<String> closed) throws RulesException {
+        if (!text(name).equals(trading) && !closed.contains(text(name))) {
+            throw failure("has a bad " + name + ": " + text(name));
+        }
+        return text(name).equals(trading) ? InstrumentStatus.TRADING : InstrumentStatus.CLOSED;
     }
 
     public RulesException failure(String what) {

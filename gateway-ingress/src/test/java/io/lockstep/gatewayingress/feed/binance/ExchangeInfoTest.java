@@ -232,7 +232,7 @@ class ExchangeInfoTest {
         []                                | the body is not an object
         {}                                | there are no symbols
         {'symbols':{}}                    | symbols is not an array
-        {'a':[[[[[[[[[[[[[[[[[[[[[[       | EXCESSIVE
+        {'a':[[[[[[[[[[[[[[[[[[[[[[       | TRUNCATED
         """)
     void shouldSayWhatIsWrongWithABody(String body, String what) {
         assertThatThrownBy(() -> parse(Venue.BINANCE_SPOT, "ABCUSDT", body))
@@ -270,19 +270,18 @@ class ExchangeInfoTest {
         "HALT, CLOSED",
         "PENDING_TRADING, CLOSED",
         "SETTLING, CLOSED",
-        "A_NEW_WORD, CLOSED",
     })
-    void shouldCallClosedWhatIsNotKnownToBeOpen(String word, InstrumentStatus status) throws RulesException {
+    void shouldReadTheDocumentedStatuses(String word, InstrumentStatus status) throws RulesException {
         assertThat(parseSpotEntry(SPOT_ENTRY.replace("TRADING", word)).terms().status())
                 .isEqualTo(status);
     }
 
     @Test
-    void shouldCallClosedWhatHasNoStatus() throws RulesException {
-        assertThat(parseSpotEntry(SPOT_ENTRY.replace("'status'", "'another'"))
-                        .terms()
-                        .status())
-                .isEqualTo(InstrumentStatus.CLOSED);
+    void shouldRefuseAMissingOrUnknownStatusRatherThanBlockExits() {
+        assertThatThrownBy(() -> parseSpotEntry(SPOT_ENTRY.replace("'status'", "'another'")))
+                .hasMessage("ABCUSDT has no status");
+        assertThatThrownBy(() -> parseSpotEntry(SPOT_ENTRY.replace("TRADING", "A_NEW_WORD")))
+                .hasMessage("ABCUSDT has a bad status: A_NEW_WORD");
     }
 
     @ParameterizedTest

@@ -36,7 +36,7 @@ class RecordingRulesTest {
         body.append("https://api.binance.com/api/v3/exchangeInfo -> 1633998511.1: {\"symbols\":[");
         for (final String symbol : symbols) {
             body.append("{\"symbol\":\"").append(symbol);
-            body.append("\",\"baseAsset\":\"ABC\",\"quoteAsset\":\"USDT\",\"filters\":["
+            body.append("\",\"status\":\"TRADING\",\"baseAsset\":\"ABC\",\"quoteAsset\":\"USDT\",\"filters\":["
                     + "{\"filterType\":\"PRICE_FILTER\",\"tickSize\":\"0.01\"},"
                     + "{\"filterType\":\"LOT_SIZE\",\"minQty\":\"1\",\"maxQty\":\"10\",\"stepSize\":\"1\"},"
                     + "{\"filterType\":\"NOTIONAL\",\"minNotional\":\"");

@@ -9,6 +9,7 @@ import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FeedTerms;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.gatewayingress.feed.Refusals;
+import io.lockstep.gatewayingress.feed.StandIns;
 import io.lockstep.gatewayingress.feed.protocol.RulesException;
 import io.lockstep.process.net.Mailbox;
 import java.io.IOException;
@@ -87,7 +88,7 @@ final class RulesWatchTest {
     }
 
     @Test
-    void shouldKeepTheLastRulesOfAnUnreadableInstrumentUntilItIsUnlisted() {
+    void shouldKeepTheLastRulesOfAnUnreadableInstrumentUntilItIsReadableOrUnlisted() {
         final InstrumentKey key = new InstrumentKey(3, Venue.BINANCE_USDM, "1000SHIBUSDT");
         pass(0);
         listed.set(List.of(withStep(1).withId(4)));
@@ -96,9 +97,21 @@ final class RulesWatchTest {
                 }))
                 .isEmpty();
         pass(PERIOD_NS);
-        assertThat(changed).isEmpty();
+        assertThat(changed).containsExactly(StandIns.unreadable(withStep(1)));
 
-        refusals.onUnlisted(key);
+        refusals.onUnlisted(key, List.of("BTCUSDT", ""));
+        pass(60 * SECOND_NS);
+        assertThat(changed).hasSize(1);
+
+        listed.set(List.of(withStep(1)));
+        assertThat(refusals.read(key, () -> withStep(1))).isPresent();
+        pass(60 * SECOND_NS);
+        assertThat(changed).hasSize(2).endsWith(withStep(1));
+
+        changed.clear();
+        listed.set(List.of(withStep(1).withId(4)));
+
+        refusals.onUnlisted(key, List.of());
         pass(PERIOD_NS);
         assertThat(changed).extracting(each -> each.terms().status()).containsExactly(InstrumentStatus.CLOSED);
     }
