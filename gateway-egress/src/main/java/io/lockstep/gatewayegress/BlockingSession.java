@@ -5,6 +5,7 @@ import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.AccountInspector;
 import io.lockstep.gatewayegress.venue.SessionFigures;
 import io.lockstep.gatewayegress.venue.SilentListener;
+import io.lockstep.gatewayegress.venue.Skipping;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.protocol.ProtocolSession;
 import io.lockstep.gatewayegress.venue.protocol.Rejections;
@@ -120,6 +121,10 @@ public final class BlockingSession implements AutoCloseable, AccountInspector.Cl
         }
         throw new IOException("cannot reach the venue (" + Rejections.explain(0, cause)
                 + "): check its address, and the settings proxy and certificates");
+    }
+
+    public void skipUnreadable(Skipping.Listener listener) {
+        session.skipUnreadable(listener);
     }
 
     /** @throws IOException if the session does not become ready, with the reason */

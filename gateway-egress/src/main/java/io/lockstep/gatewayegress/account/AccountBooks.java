@@ -3,6 +3,7 @@ package io.lockstep.gatewayegress.account;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.TradePayment;
+import io.lockstep.gatewayegress.venue.UnreadableItem.Kind;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBooking;
 import io.lockstep.gatewayegress.venue.VenueSession;
@@ -60,7 +61,9 @@ final class AccountBooks implements HoldingsCheck.Books {
     }
 
     /** Without a mark it is unknown which trades the opening balances include, so trades outside the cell are not booked. */
-    private void list(long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
+    private void list(long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> whenComplete) {
+        // A new lease resumes after the latest booking in the log, so none may overtake an unreadable one.
+        final Consumer<VenueAnswer<List<VenueBooking>>> then = unreadable().whole(Kind.BOOKING, whenComplete);
         if (mark == null) {
             session.bookings(nowNs, fromNs, then);
         } else {
@@ -90,6 +93,10 @@ final class AccountBooks implements HoldingsCheck.Books {
         return relevant;
     }
 
+    UnreadableItems unreadable() {
+        return trades.unreadable();
+    }
+
     MissedFills missedFills() {
         return trades.missedFills();
     }
@@ -104,7 +111,7 @@ final class AccountBooks implements HoldingsCheck.Books {
     }
 
     private boolean hasUnreadTrades() {
-        return mark != null && !session.isStatementComplete();
+        return (mark != null && !session.isStatementComplete()) || unreadable().affectsAny(Kind.FILL);
     }
 
     void onMark(HistoryMark newMark) {
@@ -132,7 +139,7 @@ final class AccountBooks implements HoldingsCheck.Books {
 
     void readMissedTransfers(BooleanSupplier isTrading) {
         if (session.hasTransferHistory()) {
-            missed = new MissedTransfers(session, isTrading, this::list);
+            missed = new MissedTransfers(session, isTrading, this::list, unreadable());
         }
     }
 
@@ -151,6 +158,7 @@ final class AccountBooks implements HoldingsCheck.Books {
         if (mark != null) {
             // A streamed transfer may have overtaken older ones that only the history has.
             bookings.resumeAt(nowNs, Math.max(mark.comparedNs(), missed == null ? mark.bookedNs() : 0));
+            bookings.onLogged(mark.transfers());
             trades.resumeAt(shards, mark);
         }
     }
@@ -199,7 +207,10 @@ final class AccountBooks implements HoldingsCheck.Books {
         if (all.size() > Takeover.ONE_BY_ONE && trades.completeNs(all) > 0) {
             // The list would move a new lease's cursors past fills that the log lacks.
             session.accountTrades(
-                    nowNs, all, trades.completeNs(all), answer -> onList.accept(ofLease == leases ? answer : NO_LIST));
+                    nowNs,
+                    all,
+                    trades.completeNs(all),
+                    unreadable().whole(Kind.FILL, answer -> onList.accept(ofLease == leases ? answer : NO_LIST)));
         } else {
             onList.accept(NO_LIST);
         }

@@ -62,9 +62,9 @@ final class AccountExtras implements LeaseExtras {
         watch = new AccountWatch(
                 gateway,
                 (ProtocolSession) session,
-                new UnusedItems(shards.values()),
+                books.unreadable(),
                 refusals,
-                new AccountSurvey(accountId, cell, session, shards.values(), lostPositions),
+                new AccountSurvey(accountId, cell, session, shards.values(), lostPositions, books.unreadable()),
                 books.outsideTrades(),
                 books.missedFills());
         return watch;

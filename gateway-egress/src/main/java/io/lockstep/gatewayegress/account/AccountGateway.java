@@ -47,6 +47,8 @@ public final class AccountGateway implements OutboxListener, VenueSession.Listen
     private final AccountSettings settings;
     private final Map<Integer, VenueShard> shards = new HashMap<>();
     private final Queue<Runnable> held = new ArrayDeque<>();
+    private final UnreadableItems unreadable;
+    private final Rereads rereads;
     private final ReportWriter reports;
     private final Bookings bookings;
     private final VenueSession session;
@@ -85,13 +87,17 @@ public final class AccountGateway implements OutboxListener, VenueSession.Listen
         lostOrders = new LostOrders(journal, reports);
         bookings = new Bookings(reports, gate, statistics, shards.values());
         session = venue.open(this);
+        unreadable = new UnreadableItems(
+                shards.values(), shard -> session.contractUnits(shard) == VenueSession.UNREADABLE_CONTRACT);
+        session.skipUnreadable(unreadable);
         tradeReader = new TradeReader(
                 settings.cell(),
                 journal.knowsSinceNs(),
                 session,
                 new TriggeredStops(session, this::orders),
                 this::report,
-                lostOrders::check);
+                lostOrders::check,
+                unreadable);
         doubts = new Doubts(
                 settings.absenceMarginNs(),
                 session.unknownOrderCode(),
@@ -99,7 +105,7 @@ public final class AccountGateway implements OutboxListener, VenueSession.Listen
         cancels =
                 new Cancels(session, shards, (id, code) -> orders().cancelRefused(id, code), id -> orders().doubt(id));
         orders = new KnownOrders(reports, tradeReader, doubts, cancels, shards, gate::onEnded);
-        sender = new Sender(session, journal, gate, statistics, orders);
+        sender = new Sender(session, journal, gate, statistics, orders, unreadable);
         killSwitch = new KillSwitch(gate.killFiles(), session, shards, orders, id -> orders().doubt(id), this::send);
         deadMan = new DeadManSwitch(session, shards, settings.countdownNs());
         final EndedBackstops ended = new EndedBackstops(settings.cell(), session, reports);
@@ -109,8 +115,9 @@ public final class AccountGateway implements OutboxListener, VenueSession.Listen
                 session, shards.values(), tradeReader, orders, doubts, settings.openOrdersEveryNs(), unmanaged);
         margins = new MarginReporter(session, reports);
         extras = new AccountExtras(accountId, settings.cell(), session, shards, reports, books, margins);
-        holdingsCheck = new HoldingsCheck(
-                session, new UnusedItems(shards.values()), bookings::count, books, bookings::seen, bookings.holdings());
+        holdingsCheck =
+                new HoldingsCheck(session, unreadable, bookings::count, books, bookings::seen, bookings.holdings());
+        rereads = new Rereads(shards.values(), unreadable, tradeReader, openOrders);
         takeover = new Takeover(session, tradeReader, openOrders, books, holdingsCheck, this::onReconciled);
     }
 
@@ -132,6 +139,7 @@ public final class AccountGateway implements OutboxListener, VenueSession.Listen
             books.poll(nowNs);
             holdingsCheck.poll(nowNs);
             openOrders.poll(nowNs);
+            rereads.poll(nowNs, session.isHeldUp());
             orders.cancelUnadoptedStops();
             bookings.funds().poll(nowNs, session.isHeldUp());
         }
@@ -174,7 +182,7 @@ public final class AccountGateway implements OutboxListener, VenueSession.Listen
         return switch (((ProtocolSession) session).previewOrder(atNs)) {
             case OVER_BUDGET -> NotSentCause.OVER_BUDGET;
             case TOLD_TO_WAIT -> NotSentCause.THROTTLED;
-            case NOW -> sender.isDiskNearlyFull() ? NotSentCause.DISK_FULL : null;
+            case NOW -> sender.isDiskNearlyFull() || unreadable.stopsEntries(atNs) ? NotSentCause.EXITS_ONLY : null;
         };
     }
 

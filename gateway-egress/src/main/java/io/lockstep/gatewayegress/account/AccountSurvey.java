@@ -4,6 +4,7 @@ import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.ListedOrder;
+import io.lockstep.gatewayegress.venue.UnreadableItem;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.VenueSession;
@@ -11,6 +12,7 @@ import io.lockstep.process.VenueExposure;
 import io.lockstep.process.VenueExposure.Item;
 import io.lockstep.process.VenueExposure.Kind;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +37,7 @@ public final class AccountSurvey {
     private final VenueSession session;
     private final Collection<VenueShard> shards;
     private final LostPositions lost;
+    private final UnreadableItems unreadable;
     private volatile Result result = new Result(0, List.of());
     private volatile boolean isWanted;
     private boolean isQuerying;
@@ -44,7 +47,14 @@ public final class AccountSurvey {
     private long dueNs;
 
     /** @param shards a live view */
-    AccountSurvey(int accountId, int cell, VenueSession session, Collection<VenueShard> shards, LostPositions lost) {
+    AccountSurvey(
+            int accountId,
+            int cell,
+            VenueSession session,
+            Collection<VenueShard> shards,
+            LostPositions lost,
+            UnreadableItems unreadable) {
+        this.unreadable = unreadable;
         this.lost = lost;
         this.accountId = accountId;
         this.cell = cell;
@@ -73,7 +83,10 @@ public final class AccountSurvey {
         shardCount = shards.size();
         lostCount = lost.found().size();
         requestedNs = nowNs;
-        final Consumer<VenueAnswer<List<Item>>> joined = VenueAnswer.joining(2, this::onItems);
+        final UnreadableItems.Reading positions = unreadable.begin(UnreadableItem.Kind.POSITION);
+        final UnreadableItems.Reading orders = unreadable.begin(UnreadableItem.Kind.OPEN_ORDER);
+        final Consumer<VenueAnswer<List<Item>>> joined =
+                VenueAnswer.joining(2, VenueAnswer.map(items -> withSkipped(items, positions, orders), this::onItems));
         session.positions(
                 nowNs,
                 VenueAnswer.map(
@@ -86,6 +99,25 @@ public final class AccountSurvey {
                 nowNs,
                 VenueAnswer.map(
                         all -> all.stream().flatMap(each -> item(each).stream()).toList(), joined));
+    }
+
+    /** An unreadable position or order counts as open, so that no shard is retired while it may have one. */
+    private List<Item> withSkipped(
+            List<Item> items, UnreadableItems.Reading positions, UnreadableItems.Reading orders) {
+        orders.end();
+        final List<Item> all = new ArrayList<>(items);
+        for (final UnreadableItem position : positions.skipped()) {
+            shards.stream()
+                    .filter(shard -> position.affects(shard, shards))
+                    .forEach(shard -> all.add(new Item(Kind.POSITION, shard.shardId(), position.toString())));
+            if (!position.affectsAny(shards)) {
+                all.add(new Item(Kind.POSITION, VenueExposure.NO_SHARD, position.toString()));
+            }
+        }
+        orders.skipped().stream()
+                .filter(order -> !order.affectsAny(shards))
+                .forEach(order -> all.add(new Item(Kind.FOREIGN_ORDER, VenueExposure.NO_SHARD, order.toString())));
+        return all;
     }
 
     private static Item item(VenueExposure.LostShard shard) {

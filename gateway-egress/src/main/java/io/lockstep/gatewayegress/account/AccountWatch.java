@@ -20,7 +20,7 @@ public final class AccountWatch {
 
     private final AccountGateway gateway;
     private final ProtocolSession session;
-    private final UnusedItems unused;
+    private final UnreadableItems unreadable;
     private final Refusals refusals;
     private final AccountSurvey survey;
     private final OutsideTrades outsideTrades;
@@ -37,7 +37,7 @@ public final class AccountWatch {
     AccountWatch(
             AccountGateway gateway,
             ProtocolSession session,
-            UnusedItems unused,
+            UnreadableItems unreadable,
             Refusals refusals,
             AccountSurvey survey,
             OutsideTrades outsideTrades,
@@ -45,7 +45,7 @@ public final class AccountWatch {
         this.missedFills = missedFills;
         this.gateway = gateway;
         this.session = session;
-        this.unused = unused;
+        this.unreadable = unreadable;
         this.refusals = refusals;
         this.survey = survey;
         this.outsideTrades = outsideTrades;
@@ -64,7 +64,7 @@ public final class AccountWatch {
             if (nowNs >= rightsNs) {
                 session.review().keyRights(nowNs, this::onRights);
             } else {
-                session.balances(nowNs, unused, this::onProbe);
+                session.balances(nowNs, this::onProbe);
             }
         }
         if (!gateway.isTrading()) {
@@ -83,7 +83,7 @@ public final class AccountWatch {
             onProbe(answer);
             return;
         }
-        session.balances(nowNs, unused, balances -> {
+        session.balances(nowNs, balances -> {
             if (balances instanceof VenueAnswer.Ok && ++rightsFailures > TOLERATED_FAILURES) {
                 rights = null;
                 rightsNs = nowNs + RIGHTS_RETRY_NS;
@@ -133,6 +133,7 @@ public final class AccountWatch {
         return Stream.of(
                         Stream.ofNullable(rights)
                                 .flatMap(each -> each.expiryWarning(Instant.ofEpochSecond(0, nowNs)).stream()),
+                        unreadable.warnings(),
                         survey.outsideTheCell().stream(),
                         outsideTrades.warnings(nowNs))
                 .flatMap(each -> each)

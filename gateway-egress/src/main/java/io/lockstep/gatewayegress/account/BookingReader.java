@@ -2,6 +2,7 @@ package io.lockstep.gatewayegress.account;
 
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBooking;
+import io.lockstep.gatewayegress.venue.VenueTransfer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -64,6 +65,11 @@ final class BookingReader {
     void resumeAt(long nowNs, long completeNs) {
         isFirstOfLease = false;
         fromNs = Math.max(completeNs - LATE_NS, nowNs - HISTORY_NS);
+    }
+
+    /** Follows {@link #onLease} with the latest bookings in the log. */
+    void onLogged(List<VenueTransfer> latest) {
+        known.onLogged(latest);
     }
 
     /** The venue says that there is something new; it may list it some moments later. */

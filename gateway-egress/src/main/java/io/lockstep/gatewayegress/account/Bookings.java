@@ -99,7 +99,7 @@ final class Bookings {
     void seen(Holdings holdings) {
         funds.onHoldings(holdings);
         holdings.balances().forEach(gate::onBalance);
-        shards.forEach(shard -> gate.onPosition(shard, holdings.lots(shard)));
+        shards.stream().filter(holdings::knows).forEach(shard -> gate.onPosition(shard, holdings.lots(shard)));
     }
 
     void seen(VenueBalance balance) {

@@ -30,6 +30,11 @@ final class Doubts {
         /** Reads the account's trades on the attempt's shard into the log, and then calls one of the two callbacks. */
         void readTrades(long nowNs, AttemptId id, Runnable then, Runnable failed);
 
+        /** Whether an unreadable fill may belong to the order. The engine would then order that quantity again. */
+        default boolean lacksFills(AttemptId id, VenueOrder order) {
+            return false;
+        }
+
         /** The venue has the order, and its trades are in the log. */
         void found(AttemptId id, VenueOrder order);
 
@@ -159,7 +164,7 @@ final class Doubts {
     private void settleWith(long nowNs, Doubt doubt, VenueOrder order) {
         activate(nowNs, doubt);
         final Runnable settle = () -> {
-            if (remove(doubt)) {
+            if (!investigation.lacksFills(doubt.id, order) && remove(doubt)) {
                 investigation.found(doubt.id, order);
             }
         };

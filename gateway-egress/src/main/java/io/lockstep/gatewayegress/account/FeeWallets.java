@@ -56,7 +56,7 @@ final class FeeWallets {
         feeAssets.removeAll(Holdings.assets(shards));
         if (baseline != null) {
             for (final String asset : feeAssets) {
-                if (!holdings.skipped().contains(asset) && !baseline.skipped().contains(asset)) {
+                if (holdings.knows(asset) && baseline.knows(asset)) {
                     compare(asset, holdings.walletUnits(asset).subtract(baseline.walletUnits(asset)));
                 }
             }

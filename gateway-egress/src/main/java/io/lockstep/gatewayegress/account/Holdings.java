@@ -2,7 +2,8 @@ package io.lockstep.gatewayegress.account;
 
 import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.gatewayegress.outbox.VenueShard;
-import io.lockstep.gatewayegress.venue.Skipping;
+import io.lockstep.gatewayegress.venue.UnreadableItem;
+import io.lockstep.gatewayegress.venue.UnreadableItem.Kind;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenuePosition;
@@ -14,33 +15,42 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * An account's wallets and positions as the venue reports them. What is neither listed nor skipped is zero.
  *
- * @param skipped the assets and symbols that were unreadable, none of which a shard uses
+ * @param skipped the balances and positions that were unreadable
  */
-record Holdings(List<VenueBalance> balances, List<VenuePosition> positions, Set<String> skipped) {
+record Holdings(List<VenueBalance> balances, List<VenuePosition> positions, List<UnreadableItem> skipped) {
     Holdings(List<VenueBalance> balances, List<VenuePosition> positions) {
-        this(balances, positions, Set.of());
+        this(balances, positions, List.of());
     }
 
-    static void query(long nowNs, VenueSession session, UnusedItems unused, Consumer<VenueAnswer<Holdings>> then) {
-        final Set<String> skipped = new TreeSet<>();
-        final Skipping skipping = (name, cause) -> {
-            skipped.add(name);
-            return unused.skips(name, cause);
+    static void query(
+            long nowNs, VenueSession session, UnreadableItems unreadable, Consumer<VenueAnswer<Holdings>> then) {
+        final UnreadableItems.Reading ofBalances = unreadable.begin(Kind.BALANCE);
+        final UnreadableItems.Reading ofPositions = unreadable.begin(Kind.POSITION);
+        final Supplier<List<UnreadableItem>> end = () -> {
+            ofBalances.end();
+            ofPositions.end();
+            return Stream.concat(ofBalances.skipped().stream(), ofPositions.skipped().stream())
+                    .toList();
         };
-        final Consumer<Holdings> finish = holdings -> then.accept(
-                skipped.stream().anyMatch(unused::isUsed)
-                        ? new VenueAnswer.Unknown<>(
-                                "a shard that was added meanwhile uses one of the unreadable " + skipped)
-                        : new VenueAnswer.Ok<>(holdings));
         final Consumer<List<VenueBalance>> queryPositions = balances -> session.positions(
-                nowNs,
-                skipping,
-                VenueAnswer.onOk(positions -> finish.accept(new Holdings(balances, positions, skipped)), then));
-        session.balances(nowNs, skipping, VenueAnswer.onOk(queryPositions, then));
+                nowNs, VenueAnswer.map(positions -> new Holdings(balances, positions, end.get()), then));
+        session.balances(nowNs, VenueAnswer.onOk(queryPositions, then));
+    }
+
+    /** Whether {@link #walletUnits} can be relied on. */
+    boolean knows(String asset) {
+        return skipped.stream().noneMatch(item -> item.kind() == Kind.BALANCE && item.isIn(asset));
+    }
+
+    /** Whether {@link #lots} can be relied on. */
+    boolean knows(VenueShard shard) {
+        return skipped.stream().noneMatch(item -> item.kind() == Kind.POSITION && item.isOf(shard.symbol()));
     }
 
     /** Whether wallets and positions are the same; what is available of them changes with every price. */
@@ -49,7 +59,7 @@ record Holdings(List<VenueBalance> balances, List<VenuePosition> positions, Set<
     }
 
     private List<Object> amounts() {
-        final List<Object> amounts = new ArrayList<>();
+        final List<Object> amounts = new ArrayList<>(skipped);
         balances.forEach(each -> amounts.addAll(List.of(each.asset(), each.exactWalletUnits())));
         positions.forEach(each -> amounts.addAll(List.of(each.symbol(), each.side(), each.quantityUnits())));
         return amounts;
@@ -104,6 +114,7 @@ record Holdings(List<VenueBalance> balances, List<VenuePosition> positions, Set<
      */
     boolean isComparableAtAnyLevel(String asset) {
         return walletUnits(asset).bitLength() < Long.SIZE
+                && skipped.stream().noneMatch(item -> item.kind() == Kind.POSITION)
                 && positions.stream().allMatch(position -> position.quantityUnits() == 0);
     }
 

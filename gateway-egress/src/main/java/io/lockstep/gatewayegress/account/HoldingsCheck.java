@@ -44,7 +44,7 @@ final class HoldingsCheck {
     private static final long GIVE_UP_NS = TimeUnit.SECONDS.toNanos(8);
 
     private final VenueSession session;
-    private final UnusedItems unused;
+    private final UnreadableItems unreadable;
     private final LongSupplier booked;
     private final Books books;
     private final Consumer<Holdings> seen;
@@ -71,13 +71,13 @@ final class HoldingsCheck {
      */
     HoldingsCheck(
             VenueSession session,
-            UnusedItems unused,
+            UnreadableItems unreadable,
             LongSupplier booked,
             Books books,
             Consumer<Holdings> seen,
             Sink sink) {
         this.session = session;
-        this.unused = unused;
+        this.unreadable = unreadable;
         this.booked = booked;
         this.books = books;
         this.seen = seen;
@@ -99,7 +99,7 @@ final class HoldingsCheck {
         Holdings.query(
                 nowNs,
                 session,
-                unused,
+                unreadable,
                 VenueAnswer.map(
                         holdings -> {
                             seen.accept(holdings);
@@ -180,7 +180,7 @@ final class HoldingsCheck {
     }
 
     private void ask(long nowNs, int ofRound, Consumer<Holdings> then) {
-        Holdings.query(nowNs, session, unused, answer -> {
+        Holdings.query(nowNs, session, unreadable, answer -> {
             endReading(ofRound);
             if (ofRound == round && answer instanceof VenueAnswer.Ok<Holdings>(var holdings)) {
                 seen.accept(holdings);

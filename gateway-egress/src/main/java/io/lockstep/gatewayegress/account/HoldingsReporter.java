@@ -67,7 +67,7 @@ final class HoldingsReporter implements HoldingsCheck.Sink {
     private List<Held> positions(Holdings holdings) {
         final List<Held> positions = new ArrayList<>();
         for (final VenueShard shard : shards) {
-            if (!shard.isSpot()) {
+            if (!shard.isSpot() && holdings.knows(shard)) {
                 positions.add(new Held(shard.shardId(), "", BigInteger.valueOf(holdings.lots(shard))));
             }
         }
@@ -77,6 +77,9 @@ final class HoldingsReporter implements HoldingsCheck.Sink {
     private List<Held> wallets(Holdings holdings) {
         final List<Held> wallets = new ArrayList<>();
         for (final String asset : Holdings.assets(shards)) {
+            if (!holdings.knows(asset)) {
+                continue;
+            }
             final BigInteger units = holdings.walletUnits(asset);
             if (units.compareTo(WideUnits.of(HoldingsSample.MAX_WRAPS, 0)) > 0) {
                 LOG.error(

@@ -2,6 +2,7 @@ package io.lockstep.gatewayegress.account;
 
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.UnreadableItem.Kind;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenueSession;
@@ -76,6 +77,14 @@ final class Inquiry implements Doubts.Investigation {
         if (shard != null) {
             act.accept(shard);
         }
+    }
+
+    @Override
+    public boolean lacksFills(AttemptId id, VenueOrder order) {
+        final VenueShard shard = shards.get(id.shardId());
+        return shard != null
+                && tradeReader.unreadable().affects(Kind.FILL, shard)
+                && !orders.get().hasAllFills(id, shard, order);
     }
 
     @Override

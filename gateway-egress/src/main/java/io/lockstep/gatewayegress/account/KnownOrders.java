@@ -186,14 +186,17 @@ final class KnownOrders implements Sender.Outcome {
     /** An end without all its fills is queried first. Otherwise the engine would send the quantity of a lost fill again. */
     void onStreamed(AttemptId id, VenueShard shard, VenueOrder order) {
         final boolean ends = order.status() != VenueOrder.Status.OPEN && !ended.contains(id);
-        if (!ends
-                || VenueNumbers.lots(order.filledQuantity(), shard.quantityExponent())
-                                .compareTo(fills.lots(id))
-                        <= 0) {
+        if (!ends || hasAllFills(id, shard, order)) {
             tell(id, order);
         } else if (!startQuery(id)) {
             changed.add(id);
         }
+    }
+
+    boolean hasAllFills(AttemptId id, VenueShard shard, VenueOrder order) {
+        return VenueNumbers.lots(order.filledQuantity(), shard.quantityExponent())
+                        .compareTo(fills.lots(id))
+                <= 0;
     }
 
     /** Says where an order stands; of one that is filled the trades say it. */

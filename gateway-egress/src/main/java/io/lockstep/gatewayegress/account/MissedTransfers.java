@@ -1,5 +1,6 @@
 package io.lockstep.gatewayegress.account;
 
+import io.lockstep.gatewayegress.venue.UnreadableItem.Kind;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBooking;
 import io.lockstep.gatewayegress.venue.VenueSession;
@@ -43,6 +44,7 @@ final class MissedTransfers implements BookingReader.Source {
     private final VenueSession session;
     private final BooleanSupplier isTrading;
     private final BookingReader.Source others;
+    private final UnreadableItems unreadable;
     private Coverage coverage = new Coverage(0, 0, List.of());
     private long gapEndNs;
     private long nextReadNs;
@@ -50,7 +52,9 @@ final class MissedTransfers implements BookingReader.Source {
     private int generation;
 
     /** @param others lists the bookings that the stream does not report as transfers */
-    MissedTransfers(VenueSession session, BooleanSupplier isTrading, BookingReader.Source others) {
+    MissedTransfers(
+            VenueSession session, BooleanSupplier isTrading, BookingReader.Source others, UnreadableItems unreadable) {
+        this.unreadable = unreadable;
         this.session = session;
         this.isTrading = isTrading;
         this.others = others;
@@ -111,6 +115,7 @@ final class MissedTransfers implements BookingReader.Source {
 
     private void transfers(long nowNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
         if (!hasGap()) {
+            unreadable.begin(Kind.TRANSFER).end();
             if (isTrading.getAsBoolean() && nowNs - coverage.untilNs >= SLACK_NS) {
                 cover(nowNs);
             }
@@ -138,7 +143,7 @@ final class MissedTransfers implements BookingReader.Source {
         final int ofGeneration = generation;
         final long fromNs =
                 Math.max(Math.max(coverage.sinceNs, coverage.untilNs - SLACK_NS), nowNs - BookingReader.HISTORY_NS);
-        session.transferHistory(nowNs, fromNs - 2 * SLACK_NS, answer -> {
+        session.transferHistory(nowNs, fromNs - 2 * SLACK_NS, unreadable.whole(Kind.TRANSFER, answer -> {
             if (ofGeneration == generation && answer instanceof VenueAnswer.Ok<List<VenueTransfer>>(var history)) {
                 final List<VenueTransfer> missed = new ArrayList<>(history);
                 final List<VenueTransfer> unmatched = new ArrayList<>(coverage.streamed);
@@ -151,13 +156,13 @@ final class MissedTransfers implements BookingReader.Source {
                 then.accept(new VenueAnswer.Ok<>(List.copyOf(missed)));
                 return;
             }
-            if (ofGeneration == generation && ++failures == MAX_FAILURES) {
+            if (ofGeneration == generation && !answer.isUnreadable() && ++failures == MAX_FAILURES) {
                 LOG.warn(
                         "cannot read the transfer history, so a transfer during the outage will show as a ledger difference");
                 closeGap();
             }
             then.accept(postponed());
-        });
+        }));
     }
 
     /** @param isExact false accepts another amount, because that of a withdrawal may differ by its fee */

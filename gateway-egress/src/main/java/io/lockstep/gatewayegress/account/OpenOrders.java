@@ -2,6 +2,7 @@ package io.lockstep.gatewayegress.account;
 
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.UnreadableItem.Kind;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenueSession;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * The orders on the venue's book beside those that are worked, shard by shard, again and again. An order that is gone is
@@ -102,6 +104,21 @@ final class OpenOrders {
         }
     }
 
+    void lookNow(long nowNs, VenueShard shard) {
+        askAfterFills(nowNs, shard, look(shard));
+    }
+
+    /** An order of the cell that is unreadable here counts as gone, and is then queried by its name. */
+    void list(long nowNs, VenueShard shard, Consumer<VenueAnswer<List<VenueOrder>>> then) {
+        final UnreadableItems.Reading reading = tradeReader.unreadable().begin(Kind.OPEN_ORDER, shard);
+        session.openOrdersAndStops(nowNs, shard, answer -> {
+            if (answer instanceof VenueAnswer.Ok) {
+                reading.end();
+            }
+            then.accept(answer);
+        });
+    }
+
     private Look look(VenueShard shard) {
         return looks.computeIfAbsent(shard.shardId(), _ -> new Look());
     }
@@ -118,7 +135,7 @@ final class OpenOrders {
     private void ask(long nowNs, VenueShard shard, Look look) {
         final int ofRound = round;
         final Set<AttemptId> before = onBook(shard);
-        session.openOrdersAndStops(nowNs, shard, answer -> {
+        list(nowNs, shard, answer -> {
             if (ofRound == round && answer instanceof VenueAnswer.Ok<List<VenueOrder>>(var open)) {
                 onLook(nowNs, shard, look, before, open);
                 listener.onListed(nowNs, shard, open);
@@ -203,6 +220,9 @@ final class OpenOrders {
     /** Ours again and again, until it is gone: it is cancelled each time. */
     private void tell(VenueShard shard, Look look, VenueOrder order) {
         final AttemptId id = tradeReader.attempt(shard, order.clientOrderId());
+        if (id.isStop() && tradeReader.unreadable().affects(Kind.FILL, shard)) {
+            return; // the engine may lack its position, and would cancel it
+        }
         if (id.orderId() != 0 || look.toldForeign.add(order.venueOrderId())) {
             listener.onUnworked(id, shard, order);
         }

@@ -8,6 +8,7 @@ import io.lockstep.gatewayegress.outbox.SentAttempts;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.risk.AssetRiskGate;
 import io.lockstep.gatewayegress.risk.AssetRiskGate.Refusal;
+import io.lockstep.gatewayegress.venue.UnreadableItem;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenueSession;
@@ -51,6 +52,7 @@ final class Sender {
     private final AssetRiskGate gate;
     private final GatewayStatistics statistics;
     private final Outcome outcome;
+    private final UnreadableItems unreadable;
     private final Refusals refusals = new Refusals();
     private boolean isClosedTold;
 
@@ -59,7 +61,9 @@ final class Sender {
             SentAttempts journal,
             AssetRiskGate gate,
             GatewayStatistics statistics,
-            Outcome outcome) {
+            Outcome outcome,
+            UnreadableItems unreadable) {
+        this.unreadable = unreadable;
         this.session = session;
         this.journal = journal;
         this.gate = gate;
@@ -127,6 +131,11 @@ final class Sender {
             notSent(request, refusal);
             return;
         }
+        final UnreadableItem item = unreadable.obstacle(shard);
+        if (item != null && !gate.isExit(request, shard)) {
+            notSent(request, new Refusal(NotSentCause.EXITS_ONLY, "the venue lists " + item));
+            return;
+        }
         refusals.at(nowNs);
         try {
             journal.beforeSend(request.id());
@@ -141,7 +150,8 @@ final class Sender {
     }
 
     private void notSent(PlaceRequest request, Refusal refusal) {
-        if (refusal.cause() != NotSentCause.DISK_FULL) { // a line for each would take the rest of the disk
+        // A line for each would take the rest of a full disk.
+        if (refusal.cause() != NotSentCause.EXITS_ONLY || !isDiskNearlyFull()) {
             LOG.warn("{} not sent: {}", request.id(), refusal.text());
         }
         statistics.notSent();

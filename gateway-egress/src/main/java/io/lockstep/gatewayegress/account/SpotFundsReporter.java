@@ -102,7 +102,7 @@ final class SpotFundsReporter {
                     .filter(each -> each.asset().equals(asset))
                     .mapToLong(VenueBalance::lockedUnits)
                     .sum();
-            if (units > 0 || reportedLocks.getOrDefault(asset, Shard.NOT_REPORTED) != 0) {
+            if (holdings.knows(asset) && (units > 0 || reportedLocks.getOrDefault(asset, Shard.NOT_REPORTED) != 0)) {
                 report(asset, units, isSettled);
             }
         }

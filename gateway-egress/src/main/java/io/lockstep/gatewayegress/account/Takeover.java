@@ -2,6 +2,7 @@ package io.lockstep.gatewayegress.account;
 
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.ListedOrder;
+import io.lockstep.gatewayegress.venue.UnreadableItem.Kind;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenueSession;
@@ -175,18 +176,20 @@ final class Takeover {
                 }
             }
         };
+        final UnreadableItems unreadable = books.unreadable();
+        final Consumer<Map<Integer, List<VenueTrade>>> listOrders = trades -> session.accountOrders(
+                nowNs,
+                unreadable.whole(
+                        Kind.OPEN_ORDER, VenueAnswer.map(orders -> new AccountLists(trades, orders), onLists)));
         session.accountTrades(
                 nowNs,
                 shards,
                 tradeReader.completeNs(shards),
-                VenueAnswer.onOk(
-                        trades -> session.accountOrders(
-                                nowNs, VenueAnswer.map(orders -> new AccountLists(trades, orders), onLists)),
-                        onLists));
+                unreadable.whole(Kind.FILL, VenueAnswer.onOk(listOrders, onLists)));
     }
 
     private void readOpenOrders(VenueShard shard, int ofRound) {
-        session.openOrdersAndStops(nowNs, shard, answer -> onOpenOrders(shard, ofRound, answer));
+        openOrders.list(nowNs, shard, answer -> onOpenOrders(shard, ofRound, answer));
     }
 
     private void onOpenOrders(VenueShard shard, int ofRound, VenueAnswer<List<VenueOrder>> answer) {
@@ -210,7 +213,9 @@ final class Takeover {
         openSteps++;
         bookingsDeadlineNs = nowNs + BOOKINGS_WAIT_NS;
         books.readBookings(nowNs, () -> readHoldings(ofRound, books.isComplete()), () -> {
-            if (endBookings(ofRound)) {
+            if (books.unreadable().affectsAny(Kind.BOOKING)) {
+                readHoldings(ofRound, false);
+            } else if (endBookings(ofRound)) {
                 endStep(ofRound);
             }
         });

@@ -4,6 +4,8 @@ import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.log.FillOrigin;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.UnreadableItem;
+import io.lockstep.gatewayegress.venue.UnreadableItem.Kind;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenueSession;
@@ -42,6 +44,7 @@ final class TradeReader {
     private final Sink sink;
     private final TriggeredStops stops;
     private final Consumer<AttemptId> seen;
+    private final UnreadableItems unreadable;
     private final MissedFills missed = new MissedFills();
     private final Map<Integer, TradeCursor> cursors = new HashMap<>();
 
@@ -64,8 +67,21 @@ final class TradeReader {
     /** Whose an order at the venue is: which attempt it is of, or that the venue made it. */
     private record Owner(AttemptId id, FillOrigin origin) {}
 
-    /** The request for one page of trades. Its cursor is that of the lease under which it was sent. */
-    private record Read(long nowNs, VenueShard shard, TradeCursor cursor, Runnable then, Runnable failed) {
+    /** What is known of the stops that may have placed an order under another name. */
+    private enum Stops {
+        KNOWN,
+        MAYBE_LOST,
+        UNREADABLE
+    }
+
+    /** A pass over a shard's trades. Its cursor is that of the lease under which it was sent. */
+    private record Read(
+            long nowNs,
+            VenueShard shard,
+            TradeCursor cursor,
+            UnreadableItems.Reading reading,
+            Runnable then,
+            Runnable failed) {
         boolean isUnreported(VenueTrade trade) {
             return !trade.isOfOtherSide() && !cursor.isReported(trade);
         }
@@ -79,7 +95,14 @@ final class TradeReader {
      * @param seen takes each attempt whose name the venue has
      */
     TradeReader(
-            int cell, long sinceNs, VenueSession session, TriggeredStops stops, Sink sink, Consumer<AttemptId> seen) {
+            int cell,
+            long sinceNs,
+            VenueSession session,
+            TriggeredStops stops,
+            Sink sink,
+            Consumer<AttemptId> seen,
+            UnreadableItems unreadable) {
+        this.unreadable = unreadable;
         this.stops = stops;
         this.seen = seen;
         this.cell = cell;
@@ -172,6 +195,10 @@ final class TradeReader {
         return missed;
     }
 
+    UnreadableItems unreadable() {
+        return unreadable;
+    }
+
     TriggeredStops stops() {
         return stops;
     }
@@ -200,14 +227,22 @@ final class TradeReader {
                 : new Owner(attempt(shard, trade.clientOrderId()), trade.origin());
     }
 
-    /** Reads all there is, then calls one of the callbacks. */
+    /** Reads all there is, then calls one of the callbacks. An unreadable fill is no failure, but the cursor stays before it. */
     void read(long nowNs, VenueShard shard, Runnable then, Runnable failed) {
-        final Read read = new Read(nowNs, shard, cursor(shard.shardId()), then, failed);
-        session.trades(nowNs, shard, read.cursor.next(), answer -> {
+        final Read read = begin(nowNs, shard, then, failed);
+        readPage(read, read.cursor.next());
+    }
+
+    private Read begin(long nowNs, VenueShard shard, Runnable then, Runnable failed) {
+        return new Read(nowNs, shard, cursor(shard.shardId()), unreadable.begin(Kind.FILL, shard), then, failed);
+    }
+
+    private void readPage(Read read, long fromCursor) {
+        session.trades(read.nowNs, read.shard, fromCursor, answer -> {
             if (answer instanceof VenueAnswer.Ok<List<VenueTrade>>(var page)) {
                 onPage(read, page, List.of());
             } else {
-                failed.run();
+                read.failed.run();
             }
         });
     }
@@ -242,7 +277,7 @@ final class TradeReader {
             Runnable then,
             Runnable failed) {
         onPage(
-                new Read(requestedNs, shard, cursor(shard.shardId()), then, failed),
+                begin(requestedNs, shard, then, failed),
                 trades,
                 open.stream()
                         .map(order -> attempt(shard, order.clientOrderId()))
@@ -252,13 +287,20 @@ final class TradeReader {
     private void onPage(Read read, List<VenueTrade> page, List<AttemptId> waiting) {
         final List<VenueTrade> unreported =
                 page.stream().filter(read::isUnreported).toList();
-        final Runnable report = () -> report(read, page, 0, session.renamesTriggeredStops());
         if (unreported.isEmpty()) {
-            report.run();
-        } else {
-            stops.identify(
-                    read.shard, waiting, () -> learnAll(read.nowNs, read.shard, unreported, report), read.failed);
+            report(read, page, 0, Stops.KNOWN);
+            return;
         }
+        final Stops ifReadable = session.renamesTriggeredStops() ? Stops.MAYBE_LOST : Stops.KNOWN;
+        stops.identify(
+                read.shard,
+                waiting,
+                areReadable -> learnAll(
+                        read.nowNs,
+                        read.shard,
+                        unreported,
+                        () -> report(read, page, 0, areReadable ? ifReadable : Stops.UNREADABLE)),
+                read.failed);
     }
 
     /** Names that are not known, where they are many: one list has most of them. What it lacks is asked for one by one. */
@@ -281,7 +323,7 @@ final class TradeReader {
         });
     }
 
-    private void report(Read read, List<VenueTrade> page, int from, boolean mayHaveLostStops) {
+    private void report(Read read, List<VenueTrade> page, int from, Stops known) {
         final VenueShard shard = read.shard;
         if (!read.cursor.equals(cursor(shard.shardId()))) {
             // A new lease reads from its own start. Without the trades before it, this page could seem older than the
@@ -299,7 +341,10 @@ final class TradeReader {
             if (owner == null) {
                 session.query(read.nowNs, trade.venueOrderId(), shard, answer -> {
                     if (onOrder(read.nowNs, shard, trade.venueOrderId(), answer)) {
-                        report(read, page, next, mayHaveLostStops);
+                        report(read, page, next, known);
+                    } else if (answer.isUnreadable()) {
+                        postpone(shard, trade);
+                        report(read, page, next + 1, known);
                     } else {
                         read.failed.run();
                     }
@@ -308,12 +353,17 @@ final class TradeReader {
             }
             if (owner.id.orderId() != 0) {
                 fromTheBeginning.remove(shard.shardId());
-            } else if (mayHaveLostStops && owner.origin == FillOrigin.ORDER && !isOfBefore(owner.id, trade)) {
+            } else if (known == Stops.UNREADABLE) {
+                postpone(shard, trade);
+                continue;
+            } else if (isOfBefore(owner.id, trade) && !read.reading.isComplete()) {
+                continue; // the unreadable fill may be the cell's first
+            } else if (known == Stops.MAYBE_LOST && owner.origin == FillOrigin.ORDER && !isOfBefore(owner.id, trade)) {
                 stops.identifyLost(
                         shard,
                         page.subList(i, page.size()),
                         name -> attempt(shard, name),
-                        () -> report(read, page, next, false),
+                        () -> report(read, page, next, Stops.KNOWN),
                         read.failed);
                 return;
             }
@@ -323,10 +373,24 @@ final class TradeReader {
             }
             read.cursor.onReported(trade);
         }
-        read.cursor.onRead(read.nowNs, shard, page);
-        if (page.size() >= session.tradesAtOnce()) {
-            read(read.nowNs, shard, read.then, read.failed);
+        onPageReported(read, page);
+    }
+
+    private void postpone(VenueShard shard, VenueTrade trade) {
+        unreadable.onSkipped(
+                new UnreadableItem(Kind.FILL, shard.symbol(), ""),
+                "the order or stop of fill " + trade.tradeId() + " is unreadable");
+    }
+
+    private void onPageReported(Read read, List<VenueTrade> page) {
+        final boolean isComplete = read.reading.isComplete();
+        if (isComplete) {
+            read.cursor.onRead(read.nowNs, read.shard, page);
+        }
+        if (!page.isEmpty() && page.size() + read.reading.skips() >= session.tradesAtOnce()) {
+            readPage(read, isComplete ? read.cursor.next() : page.getLast().cursor() + 1);
         } else {
+            read.reading.end();
             read.cursor.onLastPage();
             read.then.run();
         }

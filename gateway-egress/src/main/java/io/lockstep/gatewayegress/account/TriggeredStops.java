@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -64,19 +65,25 @@ final class TriggeredStops {
                         .toList();
     }
 
-    /** Queries the shard's stops, except those known to be waiting, and then calls one of the two callbacks. */
-    void identify(VenueShard shard, List<AttemptId> waiting, Runnable then, Runnable failed) {
+    /**
+     * Queries the shard's stops, except those known to be waiting, and then calls one of the two callbacks.
+     *
+     * @param then takes whether all responses were readable
+     */
+    void identify(VenueShard shard, List<AttemptId> waiting, Consumer<Boolean> then, Runnable failed) {
         identify(
                 candidates(shard).stream()
                         .filter(stop -> !waiting.contains(stop))
                         .iterator(),
+                true,
                 then,
                 failed);
     }
 
-    private void identify(Iterator<AttemptId> candidates, Runnable then, Runnable failed) {
+    private void identify(
+            Iterator<AttemptId> candidates, boolean areReadable, Consumer<Boolean> then, Runnable failed) {
         if (!candidates.hasNext()) {
-            then.run();
+            then.accept(areReadable);
             return;
         }
         final AttemptId stop = candidates.next();
@@ -84,11 +91,11 @@ final class TriggeredStops {
             if (answer instanceof VenueAnswer.Ok<List<Long>>(var orderIds)) {
                 unknownSinceNs.remove(stop);
                 orderIds.forEach(orderId -> link(stop, orderId));
-            } else if (!isUnknown(stop, answer)) {
+            } else if (!answer.isUnreadable() && !isUnknown(stop, answer)) {
                 failed.run();
                 return;
             }
-            identify(candidates, then, failed);
+            identify(candidates, areReadable && !answer.isUnreadable(), then, failed);
         });
     }
 

@@ -2,6 +2,7 @@ package io.lockstep.gatewayegress.risk;
 
 import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.outbox.OrderType;
+import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.codecs.outbox.Side;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.FutureAttempts;
@@ -98,7 +99,7 @@ public final class AssetRiskGate {
             return new Refusal(NotSentCause.NOT_READY, "the contract size of " + shard.symbol() + " is not known yet");
         }
         if (isDiskNearlyFull() && isNewRisk(request, shard)) {
-            return Refusal.of(NotSentCause.DISK_FULL);
+            return Refusal.of(NotSentCause.EXITS_ONLY);
         }
         final String overBudget = isNewRisk(request, shard) ? budget.refusal(nowNs, request, shard) : null;
         if (overBudget != null) {
@@ -139,6 +140,13 @@ public final class AssetRiskGate {
                 request.committedTimeNs() < balancesKnownNs ? NotSentCause.NOT_READY : NotSentCause.FUNDS, why);
     }
 
+    /** Whether an order is a backstop or only closes a position, also if the venue has not reported that position. */
+    public boolean isExit(PlaceRequest request, VenueShard shard) {
+        return request.id().isStop()
+                || onlyCloses(request, shard)
+                || shard.positionSide() == (request.side() == Side.BUY ? PositionSide.SHORT : PositionSide.LONG);
+    }
+
     private boolean onlyCloses(PlaceRequest request, VenueShard shard) {
         if (shard.isSpot()) {
             return request.side() == Side.SELL || request.offsetExit();
@@ -165,7 +173,7 @@ public final class AssetRiskGate {
      */
     public Refusal onJournalFailed(IOException failure) {
         final String why = "the send journal cannot be written: " + failure;
-        return disk != null && disk.look() ? new Refusal(NotSentCause.DISK_FULL, why) : breach(why);
+        return disk != null && disk.look() ? new Refusal(NotSentCause.EXITS_ONLY, why) : breach(why);
     }
 
     /** What an order uses: spot what it sells, or pays with; a derivative its margin. */

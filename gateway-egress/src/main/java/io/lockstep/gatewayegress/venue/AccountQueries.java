@@ -52,16 +52,6 @@ public interface AccountQueries {
      */
     void positions(long nowNs, Consumer<VenueAnswer<List<VenuePosition>>> then);
 
-    /** As {@link #balances(long, Consumer)}. An adapter that does not override it skips nothing. */
-    default void balances(long nowNs, Skipping skipping, Consumer<VenueAnswer<List<VenueBalance>>> then) {
-        balances(nowNs, then);
-    }
-
-    /** As {@link #positions(long, Consumer)}. An adapter that does not override it skips nothing. */
-    default void positions(long nowNs, Skipping skipping, Consumer<VenueAnswer<List<VenuePosition>>> then) {
-        positions(nowNs, then);
-    }
-
     /**
      * Whether the account has two positions of each instrument, one for each direction (hedging mode). A market without
      * positions has not.

@@ -16,6 +16,14 @@ public sealed interface VenueAnswer<T> {
     /** Time-out, lost connection, or an error that leaves it open whether something was done. */
     record Unknown<T>(String why) implements VenueAnswer<T> {}
 
+    /** Starts the text of an {@link Unknown} whose response was JSON, but could not be read. */
+    String INVALID = "invalid response: ";
+
+    /** Whether a repetition is likely to fail alike, because the response has arrived. */
+    default boolean isUnreadable() {
+        return this instanceof Unknown<T> unknown && unknown.why().startsWith(INVALID);
+    }
+
     /** Converts a value, and passes it or the failure on. */
     static <T, R> Consumer<VenueAnswer<T>> map(Function<T, R> convert, Consumer<VenueAnswer<R>> then) {
         return onOk(value -> then.accept(new Ok<>(convert.apply(value))), then);

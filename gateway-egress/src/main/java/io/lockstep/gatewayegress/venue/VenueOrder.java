@@ -2,6 +2,7 @@ package io.lockstep.gatewayegress.venue;
 
 import io.lockstep.codecs.log.FillOrigin;
 import io.lockstep.codecs.log.Side;
+import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,9 +41,11 @@ public record VenueOrder(
     }
 
     /** Venues give an ordinary order an empty or zero trigger price; it is returned unchanged. */
-    public VenueOrder withStop(String side, String quantity, String triggerPrice) {
+    public VenueOrder withStop(String side, String quantity, String triggerPrice) throws IOException {
         if (isZero(triggerPrice)) {
             return this;
+        } else if (!side.equalsIgnoreCase("buy") && !side.equalsIgnoreCase("sell")) {
+            throw new IOException("unknown side " + side);
         }
         final Stop terms = new Stop(side.equalsIgnoreCase("buy") ? Side.BUY : Side.SELL, quantity, triggerPrice);
         return new VenueOrder(clientOrderId, venueOrderId, status, origin, filledQuantity, terms);

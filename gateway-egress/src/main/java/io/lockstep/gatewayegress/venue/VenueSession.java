@@ -28,6 +28,9 @@ public interface VenueSession extends AccountQueries, AutoCloseable {
     /** Of any asset, in units. */
     long ONE = 100_000_000;
 
+    /** The {@link #contractUnits} of an instrument whose size is unreadable. Exits can do without the size, and entries cannot. */
+    long UNREADABLE_CONTRACT = 1;
+
     /** Opens an account's session; each needs the other. */
     @FunctionalInterface
     interface Opener {
@@ -70,6 +73,9 @@ public interface VenueSession extends AccountQueries, AutoCloseable {
     void shards(List<VenueShard> shards);
 
     boolean isReady();
+
+    /** From now on, lists leave out their unreadable items instead of failing. */
+    default void skipUnreadable(Skipping.Listener listener) {}
 
     /** Units of the asset that a quantity of one is: less or more than one where contracts are traded; 0 where not known yet. */
     default long contractUnits(VenueShard shard) {

@@ -141,7 +141,11 @@ public record VenueTrade(
      *
      * @param positionSide the venue's name of the fill's side
      */
-    public VenueTrade listedFor(VenueShard shard, @Nullable String positionSide) {
+    public VenueTrade listedFor(VenueShard shard, @Nullable String positionSide) throws IOException {
+        if (shard.positionSide() != PositionSide.NET
+                && !String.valueOf(positionSide).matches("(?i)long|short|both|net")) {
+            throw new IOException("unknown position side " + positionSide);
+        }
         return shard.positionSide() == PositionSide.NET || shard.positionSide() == VenueShard.positionSide(positionSide)
                 ? this
                 : new VenueTrade("", 0, tradeId, side, 0, 0, 0, "", isMaker, venueTimeNs, origin, originalIds, 0);

@@ -7,6 +7,7 @@ import io.lockstep.codecs.log.BalanceReportDecoder;
 import io.lockstep.codecs.log.ExecutionKind;
 import io.lockstep.codecs.log.ExecutionReportDecoder;
 import io.lockstep.codecs.log.FeedState;
+import io.lockstep.codecs.log.FundingReportDecoder;
 import io.lockstep.codecs.log.GateClosedDecoder;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.LeaseRenewDecoder;
@@ -89,6 +90,9 @@ final class PaperRig implements AutoCloseable {
 
     /** As "COINS at TICKS". */
     final List<String> endedBackstops = new ArrayList<>();
+
+    /** The shard of each funding report, with repetitions. */
+    final List<Integer> funding = new ArrayList<>();
 
     long nowNs = 1_800_000_000 * SECOND_NS;
     long roundTripNs;
@@ -343,6 +347,10 @@ final class PaperRig implements AutoCloseable {
             if (report.kind() == ExecutionKind.EXPIRED && report.attempt() == 0) {
                 endedBackstops.add(report.quantityLots() / COIN_LOTS + " at " + report.priceTicks());
             }
+        } else if (header.templateId() == FundingReportDecoder.TEMPLATE_ID) {
+            funding.add(new FundingReportDecoder()
+                    .wrapAndApplyHeader(buffer, offset, header)
+                    .shardId());
         } else if (header.templateId() == GateClosedDecoder.TEMPLATE_ID) {
             reports.add("GATE_CLOSED");
         } else if (header.templateId() == BalanceReportDecoder.TEMPLATE_ID) {

@@ -2,10 +2,14 @@ package io.lockstep.gatewayegress.account;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.codecs.outbox.LeaseBookmarkEncoder;
+import io.lockstep.codecs.outbox.MessageHeaderDecoder;
+import io.lockstep.codecs.outbox.MessageHeaderEncoder;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /** Binance lists several funding rows under one {@code tranId}. Like the engine, the test books the first report of each id. */
@@ -101,6 +105,52 @@ final class SharedBookingIdsTest extends AccountFixture {
         run(61);
 
         assertEachBookedOnce();
+    }
+
+    @Test
+    void shouldBookEachOnceIfTheOtherRowsAppearAheadAfterATakeover() {
+        income("BTCUSDT", TRAN_ID, "-1.91");
+        lease(7);
+        run(12);
+        income("BTCUSDT", TRAN_ID, "0.64");
+        income("ETHUSDT", TRAN_ID, "0.64");
+        Collections.reverse(incomes);
+
+        sendBookmark(8, -191_000_000);
+        takeOver(8);
+
+        assertEachBookedOnce();
+    }
+
+    @Test
+    void shouldBookEachOnceIfTheLoggedRowIsNotListedAtATakeover() {
+        reportAsReleased();
+        income("BTCUSDT", TRAN_ID, "0.64");
+        sendBookmark(7, -191_000_000);
+        lease(7);
+        run(12);
+        income("BTCUSDT", TRAN_ID, "-1.91");
+        income("ETHUSDT", TRAN_ID, "0.64");
+        run(61);
+
+        assertEachBookedOnce();
+    }
+
+    private void sendBookmark(long epoch, long loggedUnits) {
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[256]);
+        new LeaseBookmarkEncoder()
+                .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+                .accountId(5)
+                .epoch(epoch)
+                .sinceNs(nowNs)
+                .comparedNs(nowNs)
+                .transfersCount(1)
+                .next()
+                .transactionId(TRAN_ID)
+                .amountUnits(loggedUnits)
+                .venueTimeNs(nowNs)
+                .asset("USDT");
+        gateway.extras().onMessage(nowNs, new MessageHeaderDecoder().wrap(buffer, 0), buffer, 0);
     }
 
     @Test

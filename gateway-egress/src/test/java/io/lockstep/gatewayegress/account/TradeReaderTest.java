@@ -37,7 +37,8 @@ final class TradeReaderTest {
                 throw new AssertionError("this venue does not rename stops");
             }),
             (id, trade) -> told.add(trade.tradeId() + " of " + id.orderId() + " " + trade.origin()),
-            _ -> {});
+            _ -> {},
+            new UnreadableItems(List.of(SHARD), _ -> false));
 
     private static VenueTrade trade(String name, long orderId, long tradeId, FillOrigin origin) {
         return new VenueTrade(name, orderId, tradeId, Side.SELL, 100, 1, 0, "", false, 1, origin);

@@ -26,13 +26,14 @@ final class UnreadableHoldingsTest extends AccountFixture {
     }
 
     @Test
-    void shouldReportNoHoldingsWhileTheWalletIsUnreadable() {
+    void shouldReportOnlyThePositionsWhileTheWalletIsUnreadable() {
         respond("balance", "[{'asset':'USDT','balance':'x'}]");
         lease(7);
         run(30);
 
-        assertThat(gateway.isTrading()).isFalse();
-        assertThat(holdings).isEmpty();
+        assertThat(gateway.isTrading()).isTrue();
+        assertThat(holdings).containsOnly("3: 0", "4: 0");
+        assertThat(samples).isEmpty();
     }
 
     @Test
@@ -45,7 +46,7 @@ final class UnreadableHoldingsTest extends AccountFixture {
         gateway.onShard(shard(5, "XRP"));
         run(30);
 
-        assertThat(holdings).isEmpty();
-        assertThat(samples).isEmpty();
+        assertThat(holdings).containsOnly("3: 0", "4: 0");
+        assertThat(samples).noneMatch(each -> each.contains("5:"));
     }
 }

@@ -24,7 +24,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** A session's connections to the paper venue, without sockets. */
 final class VirtualWire implements VenueWire {
@@ -35,6 +37,12 @@ final class VirtualWire implements VenueWire {
     final List<String> requests = new ArrayList<>();
     /** Error codes by a part of the path. */
     final Map<String, Integer> rejections = new HashMap<>();
+
+    /** Changes the body of a REST response, given the request's target. */
+    BinaryOperator<String> tamper = (_, body) -> body;
+
+    /** Changes a WebSocket message. */
+    UnaryOperator<String> tamperEvent = text -> text;
 
     private final PaperRig rig;
     private final Listener session;
@@ -77,7 +85,7 @@ final class VirtualWire implements VenueWire {
                 URI.create("ws://venue").resolve(path), WebSocketVersion.V13, null, false, null, MAX_BYTES);
         final Link link = link((client, message) -> {
             if (message instanceof TextWebSocketFrame text) {
-                session.onText(rig.nowNs, channel, text.text());
+                session.onText(rig.nowNs, channel, tamperEvent.apply(text.text()));
             } else if (message instanceof PingWebSocketFrame ping) {
                 client.writeOutbound(new PongWebSocketFrame(ping.content().retain()));
                 session.onPinged(rig.nowNs, channel);
@@ -153,7 +161,7 @@ final class VirtualWire implements VenueWire {
                             response.status().code(),
                             response.headers().getInt("X-MBX-USED-WEIGHT-1M", -1),
                             -1,
-                            response.content().toString(StandardCharsets.UTF_8)));
+                            tamper.apply(target, response.content().toString(StandardCharsets.UTF_8))));
         });
         link.client.writeOutbound(request);
     }

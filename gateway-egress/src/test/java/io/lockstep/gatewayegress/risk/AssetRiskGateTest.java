@@ -100,7 +100,7 @@ final class AssetRiskGateTest {
         final GatewayDisk disk = new GatewayDisk(new FreeSpace(directory, 0, left::get));
         gate = new AssetRiskGate(KillFiles.none(0), new GateLimits(9, 9, Long.MAX_VALUE, 10), disk);
         gate.onJournalFailed(new IOException("No space left on device"));
-        assertThat(send(100, 1)).isEqualTo(NotSentCause.DISK_FULL.meaning());
+        assertThat(send(100, 1)).isEqualTo(NotSentCause.EXITS_ONLY.meaning());
         assertThat(send(closing(Side.SELL, false))).isNull();
         assertThat(send(closing(Side.BUY, true))).isNull();
         assertThat(gate.isClosed()).isFalse();

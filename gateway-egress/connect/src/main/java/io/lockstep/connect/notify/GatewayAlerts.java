@@ -43,7 +43,7 @@ final class GatewayAlerts {
                         Severity.WARNING,
                         scopes,
                         "Account " + account.id() + ": " + warning,
-                        "Trading continues. See \"Account health\" in ops/docs/trading/connect-account.md.")));
+                        "See \"Account health\" in ops/docs/trading/connect-account.md.")));
         return alerts;
     }
 

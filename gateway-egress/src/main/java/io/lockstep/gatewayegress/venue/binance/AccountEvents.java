@@ -3,6 +3,7 @@ package io.lockstep.gatewayegress.venue.binance;
 import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.Skipping;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenuePosition;
@@ -55,6 +56,7 @@ final class AccountEvents {
     private final RequestBudget budget;
     private final Anomalies anomalies;
     private final FieldWatch fields;
+    private final Skipping skipping = new Skipping();
     private final OutsideSpotTrades outside = new OutsideSpotTrades();
     private final Map<String, Map<PositionSide, VenueShard>> bySymbol = new HashMap<>();
 
@@ -71,6 +73,7 @@ final class AccountEvents {
         this.budget = budget;
         this.anomalies = anomalies;
         this.fields = fields;
+        skipping.setListener((item, cause) -> anomalies.add(Anomalies.Kind.SENSELESS, item + ": " + cause));
     }
 
     OutsideSpotTrades outside() {
@@ -104,8 +107,7 @@ final class AccountEvents {
         final BinanceFields ofAccount = OF_ACCOUNT.get(type);
         if (ofAccount != null) {
             fields.look(ofAccount, json, envelope);
-            onAccountEvent(ofAccount, json, envelope);
-            return true;
+            return onAccountEvent(ofAccount, json, envelope);
         }
         if (type.equals("ALGO_UPDATE")) {
             fields.look(BinanceFields.ALGO_UPDATE, json, envelope);
@@ -127,8 +129,8 @@ final class AccountEvents {
         return onOrderEvent(json, dialect == BinanceDialect.SPOT ? envelope : "o.");
     }
 
-    /** What makes no sense here shows when balances and positions are compared. */
-    private void onAccountEvent(BinanceFields kind, FlatJson json, String p) {
+    /** Balances and positions are queried regularly anyway. The history of transfers is read only after a gap in the stream. */
+    private boolean onAccountEvent(BinanceFields kind, FlatJson json, String p) {
         final Runnable tell;
         try {
             tell = switch (kind) {
@@ -141,11 +143,11 @@ final class AccountEvents {
                     yield symbol == null ? () -> {} : () -> listener.onMarginChanged(symbol);
                 }
                 case OUTBOUND_ACCOUNT_POSITION -> {
-                    final List<VenueBalance> balances = BinanceHoldings.streamBalances(json, p);
+                    final List<VenueBalance> balances = BinanceHoldings.streamBalances(json, p, skipping);
                     yield () -> balances.forEach(listener::onBalance);
                 }
                 default -> {
-                    final List<VenuePosition> positions = BinanceHoldings.streamPositions(json);
+                    final List<VenuePosition> positions = BinanceHoldings.streamPositions(json, skipping);
                     final boolean isBooked = !BY_ORDER.equals(json.find("a.m"));
                     yield () -> {
                         positions.forEach(listener::onPosition);
@@ -157,9 +159,10 @@ final class AccountEvents {
             };
         } catch (IOException e) {
             anomalies.add(Anomalies.Kind.SENSELESS, kind + ": " + e.getMessage());
-            return;
+            return kind != BinanceFields.BALANCE_UPDATE;
         }
         tell.run();
+        return true;
     }
 
     /** In hedge mode a symbol has a shard for each position side. Null if the cell does not trade the event's position. */

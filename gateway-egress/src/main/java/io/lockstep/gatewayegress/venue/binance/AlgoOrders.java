@@ -3,6 +3,7 @@ package io.lockstep.gatewayegress.venue.binance;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.protocol.ConditionalOrder;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
+import io.lockstep.gatewayegress.venue.protocol.VenueNumbers;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -21,7 +22,10 @@ final class AlgoOrders {
 
     static VenueOrder order(FlatJson json, String p, VenueOrder.Status status) throws IOException {
         return new VenueOrder(json.text(p + "clientAlgoId"), json.number(p + "algoId"), status)
-                .withStop(json.optional(p + "side"), json.optional(p + "quantity"), json.optional(p + "triggerPrice"));
+                .withStop(
+                        json.optional(p + "side"),
+                        VenueNumbers.optional(json, p + "quantity"),
+                        VenueNumbers.optional(json, p + "triggerPrice"));
     }
 
     /** FINISHED means filled or cancelled: only the triggered order shows which. */

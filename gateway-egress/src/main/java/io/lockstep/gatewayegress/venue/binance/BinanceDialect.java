@@ -187,11 +187,15 @@ enum BinanceDialect {
                 json.number(json.path(prefix, "orderId")),
                 status(json.text(json.path(prefix, "status"))),
                 origin(name),
-                Objects.requireNonNullElse(json.find(json.path(prefix, "executedQty")), ""));
+                VenueNumbers.optional(json, json.path(prefix, "executedQty")));
     }
 
     static VenueOrder openOrder(FlatJson json) throws IOException {
-        return order(json, "").withStop(json.optional("side"), json.optional("origQty"), json.optional("stopPrice"));
+        return order(json, "")
+                .withStop(
+                        json.optional("side"),
+                        VenueNumbers.optional(json, "origQty"),
+                        VenueNumbers.optional(json, "stopPrice"));
     }
 
     /** The venue's own orders have names that nobody else can give. */
@@ -210,6 +214,7 @@ enum BinanceDialect {
     VenueTrade trade(FlatJson json, VenueShard shard) throws IOException {
         final boolean isBuyer = json.flag(this == SPOT ? "isBuyer" : "buyer");
         final boolean isMaker = json.flag(this == SPOT ? "isMaker" : "maker");
+        final long feeUnits = units(json.text("commission"));
         return new VenueTrade(
                 "",
                 json.number("orderId"),
@@ -217,8 +222,8 @@ enum BinanceDialect {
                 isBuyer ? Side.BUY : Side.SELL,
                 ticks(json.text("price"), shard),
                 lots(json.text("qty"), shard),
-                fee(json.find("commission")),
-                asset(json.find("commissionAsset")),
+                feeUnits,
+                feeUnits == 0 ? asset(json.find("commissionAsset")) : AssetNames.checked(json.text("commissionAsset")),
                 isMaker,
                 json.timeNs("time"),
                 FillOrigin.ORDER,

@@ -2,6 +2,7 @@ package io.lockstep.gatewayegress.venue.binance;
 
 import io.lockstep.codecs.Decimals;
 import io.lockstep.gatewayegress.venue.Skipping;
+import io.lockstep.gatewayegress.venue.UnreadableItem.Kind;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
@@ -9,7 +10,6 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Balances and positions, as Binance's two venues tell of them over REST. */
 final class BinanceHoldings {
@@ -20,10 +20,9 @@ final class BinanceHoldings {
     /** {@code GET /api/v3/account}: one document, with all balances in it. */
     static List<VenueBalance> spotBalances(List<FlatJson> documents, Skipping skipping) throws IOException {
         return FlatJson.only(documents)
-                .list("balances", (json, p) -> skipping.read(json.find(p + "asset"), () -> spotBalance(json, p)))
-                .stream()
-                .flatMap(Optional::stream)
-                .toList();
+                .present(
+                        "balances",
+                        (json, p) -> skipping.read(Kind.BALANCE, json.find(p + "asset"), () -> spotBalance(json, p)));
     }
 
     private static VenueBalance spotBalance(FlatJson account, String p) throws IOException {
@@ -38,6 +37,7 @@ final class BinanceHoldings {
         final List<VenueBalance> balances = new ArrayList<>();
         for (final FlatJson balance : documents) {
             skipping.read(
+                            Kind.BALANCE,
                             balance.find("asset"),
                             () -> new VenueBalance(
                                     balance.text("asset"),
@@ -54,6 +54,7 @@ final class BinanceHoldings {
         final List<VenuePosition> positions = new ArrayList<>();
         for (final FlatJson position : documents) {
             skipping.read(
+                            Kind.POSITION,
                             position.find("symbol"),
                             () -> new VenuePosition(
                                     position.text("symbol"),
@@ -66,27 +67,33 @@ final class BinanceHoldings {
     }
 
     /** Spot's {@code outboundAccountPosition}. */
-    static List<VenueBalance> streamBalances(FlatJson json, String p) throws IOException {
+    static List<VenueBalance> streamBalances(FlatJson json, String p, Skipping skipping) throws IOException {
         final long timeNs = json.timeNs(p + "u");
-        final List<VenueBalance> balances = new ArrayList<>();
-        for (int i = 0; json.has(p + "B." + i + ".a"); i++) {
-            final String each = p + "B." + i + ".";
-            final long freeUnits = VenueBalance.units(json.text(each + "f"));
-            final BigInteger walletUnits =
-                    VenueBalance.exactUnits(json.text(each + "f")).add(VenueBalance.exactUnits(json.text(each + "l")));
-            balances.add(new VenueBalance(json.text(each + "a"), walletUnits, freeUnits, timeNs));
-        }
-        return balances;
+        return json.present(
+                p + "B",
+                (_, each) -> skipping.read(Kind.BALANCE, json.find(each + "a"), () -> {
+                    final String free = json.text(each + "f");
+                    final BigInteger walletUnits =
+                            VenueBalance.exactUnits(free).add(VenueBalance.exactUnits(json.text(each + "l")));
+                    return new VenueBalance(json.text(each + "a"), walletUnits, VenueBalance.units(free), timeNs);
+                }));
     }
 
     /** The positions in USD-M's {@code ACCOUNT_UPDATE}; there may be none. */
-    static List<VenuePosition> streamPositions(FlatJson json) throws IOException {
+    static List<VenuePosition> streamPositions(FlatJson json, Skipping skipping) throws IOException {
         final long timeNs = json.timeNs("T");
         final List<VenuePosition> positions = new ArrayList<>();
-        for (int i = 0; json.has("a.P." + i + ".s"); i++) {
+        for (int i = 0; i < json.size("a.P"); i++) {
             final String each = "a.P." + i + ".";
-            positions.add(new VenuePosition(
-                    json.text(each + "s"), side(json.text(each + "ps")), units(json.text(each + "pa")), timeNs));
+            skipping.read(
+                            Kind.POSITION,
+                            json.find(each + "s"),
+                            () -> new VenuePosition(
+                                    json.text(each + "s"),
+                                    side(json.text(each + "ps")),
+                                    units(json.text(each + "pa")),
+                                    timeNs))
+                    .ifPresent(positions::add);
         }
         return positions;
     }

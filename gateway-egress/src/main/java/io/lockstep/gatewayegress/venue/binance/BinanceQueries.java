@@ -6,6 +6,7 @@ import io.lockstep.gatewayegress.venue.ListedOrder;
 import io.lockstep.gatewayegress.venue.MarginChange;
 import io.lockstep.gatewayegress.venue.PastOrder;
 import io.lockstep.gatewayegress.venue.Skipping;
+import io.lockstep.gatewayegress.venue.UnreadableItem.Kind;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
@@ -31,6 +32,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What a session asks over REST: path, weight, parameters, and how the answer is read. */
@@ -81,7 +83,7 @@ final class BinanceQueries implements AccountQueries {
                 params,
                 BinanceFields.ORDER,
                 then,
-                documents -> BinanceLists.read(documents, BinanceDialect::openOrder));
+                BinanceLists.of(skipping(), Kind.OPEN_ORDER, shard.symbol(), BinanceDialect::openOrder));
     }
 
     @Override
@@ -98,7 +100,11 @@ final class BinanceQueries implements AccountQueries {
                 params,
                 BinanceFields.ALGO_ORDER,
                 then,
-                documents -> BinanceLists.read(documents, json -> AlgoOrders.order(json, "", VenueOrder.Status.OPEN)));
+                BinanceLists.of(
+                        skipping(),
+                        Kind.OPEN_ORDER,
+                        shard.symbol(),
+                        json -> AlgoOrders.order(json, "", VenueOrder.Status.OPEN)));
     }
 
     @Override
@@ -150,8 +156,11 @@ final class BinanceQueries implements AccountQueries {
                 new LinkedHashMap<>(),
                 known,
                 then,
-                documents ->
-                        BinanceLists.read(documents, json -> new ListedOrder(json.text("symbol"), order.read(json))));
+                BinanceLists.of(json -> skipping()
+                        .read(
+                                Kind.OPEN_ORDER,
+                                json.find("symbol"),
+                                () -> new ListedOrder(json.text("symbol"), order.read(json)))));
     }
 
     @Override
@@ -190,8 +199,10 @@ final class BinanceQueries implements AccountQueries {
                 params,
                 BinanceFields.TRADE,
                 then,
-                documents -> BinanceLists.read(
-                        documents,
+                BinanceLists.of(
+                        skipping(),
+                        Kind.FILL,
+                        shard.symbol(),
                         document -> dialect.trade(document, shard).listedFor(shard, document.find("positionSide"))));
     }
 
@@ -227,16 +238,11 @@ final class BinanceQueries implements AccountQueries {
                 params,
                 BinanceFields.INCOME,
                 then,
-                documents -> BinanceLists.read(documents, Income::read));
+                documents -> Income.readPage(documents, skipping()));
     }
 
     @Override
     public void balances(long nowNs, Consumer<VenueAnswer<List<VenueBalance>>> then) {
-        balances(nowNs, Skipping.NONE, then);
-    }
-
-    @Override
-    public void balances(long nowNs, Skipping skipping, Consumer<VenueAnswer<List<VenueBalance>>> then) {
         final Map<String, String> none = new LinkedHashMap<>();
         if (dialect == BinanceDialect.SPOT) {
             final String path = dialect.restPath() + "/account";
@@ -247,7 +253,7 @@ final class BinanceQueries implements AccountQueries {
                     none,
                     BinanceFields.SPOT_ACCOUNT,
                     then,
-                    documents -> BinanceHoldings.spotBalances(documents, skipping));
+                    documents -> BinanceHoldings.spotBalances(documents, skipping()));
         } else {
             final String path = "/fapi/v3/balance";
             rest(
@@ -257,17 +263,12 @@ final class BinanceQueries implements AccountQueries {
                     none,
                     BinanceFields.USDM_BALANCE,
                     then,
-                    documents -> BinanceHoldings.usdmBalances(documents, skipping));
+                    documents -> BinanceHoldings.usdmBalances(documents, skipping()));
         }
     }
 
     @Override
     public void positions(long nowNs, Consumer<VenueAnswer<List<VenuePosition>>> then) {
-        positions(nowNs, Skipping.NONE, then);
-    }
-
-    @Override
-    public void positions(long nowNs, Skipping skipping, Consumer<VenueAnswer<List<VenuePosition>>> then) {
         if (dialect == BinanceDialect.SPOT) {
             then.accept(new VenueAnswer.Ok<>(List.of()));
             return;
@@ -280,7 +281,7 @@ final class BinanceQueries implements AccountQueries {
                 new LinkedHashMap<>(),
                 BinanceFields.POSITION,
                 then,
-                documents -> BinanceHoldings.positions(documents, skipping));
+                documents -> BinanceHoldings.positions(documents, skipping()));
     }
 
     @Override
@@ -369,6 +370,10 @@ final class BinanceQueries implements AccountQueries {
         session.ask(nowNs, Use.QUERY, weight, then, atNs -> send(atNs, path, params, known, then, reader, wire::get));
     }
 
+    Skipping skipping() {
+        return session.skipping();
+    }
+
     boolean isSpotTestnet() {
         return dialect == BinanceDialect.SPOT && !session.hasTransferHistory();
     }
@@ -379,7 +384,8 @@ final class BinanceQueries implements AccountQueries {
                 "/api/v3/ticker/price",
                 4,
                 then,
-                documents -> Set.copyOf(BinanceLists.read(documents, json -> json.text("symbol"))));
+                documents ->
+                        documents.stream().map(json -> json.optional("symbol")).collect(Collectors.toSet()));
     }
 
     /** The same request as a feed's. */

@@ -1,13 +1,17 @@
 package io.lockstep.gatewayegress.venue.binance;
 
+import io.lockstep.gatewayegress.venue.Skipping;
 import io.lockstep.gatewayegress.venue.TradePayment;
+import io.lockstep.gatewayegress.venue.UnreadableItem.Kind;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBooking;
 import io.lockstep.gatewayegress.venue.VenueFunding;
 import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTransfer;
+import io.lockstep.gatewayegress.venue.protocol.AssetNames;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,8 +32,20 @@ final class IncomeReading {
 
     /** An entry of the list. */
     record Income(String kind, long units, VenueBooking booking) {
+        /** An unreadable row becomes one without an amount, so that a full page stays full. */
+        static List<Income> readPage(List<FlatJson> rows, Skipping skipping) throws IOException {
+            final List<Income> page = new ArrayList<>();
+            for (final FlatJson row : rows) {
+                final long previousNs =
+                        page.isEmpty() ? 0 : page.getLast().booking.venueTimeNs();
+                page.add(skipping.read(Kind.BOOKING, row.find("symbol"), row.find("asset"), () -> read(row))
+                        .orElse(new Income("", 0, new VenueTransfer("", 0, 0, previousNs))));
+            }
+            return page;
+        }
+
         static Income read(FlatJson json) throws IOException {
-            final String kind = json.text("incomeType");
+            final String kind = AssetNames.symbol(json.text("incomeType"));
             final long units = BinanceDialect.units(json.text("income"));
             final long timeNs = json.timeNs("time");
             final String asset = BinanceDialect.asset(json.text("asset"));
@@ -41,7 +57,8 @@ final class IncomeReading {
                 return new Income(
                         kind,
                         units,
-                        new VenueFunding(json.text("symbol"), json.number("tranId"), units, timeNs, asset));
+                        new VenueFunding(
+                                AssetNames.symbol(json.text("symbol")), json.number("tranId"), units, timeNs, asset));
             }
             return new Income(
                     kind, units, new VenueTransfer(asset, number(kind, asset, json.number("tranId")), units, timeNs));

@@ -1,6 +1,7 @@
 package io.lockstep.gatewayegress.venue.binance;
 
 import io.lockstep.gatewayegress.venue.PastOrder;
+import io.lockstep.gatewayegress.venue.UnreadableItem.Kind;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.protocol.ConditionalOrder;
@@ -49,7 +50,7 @@ record OrderHistoryQueries(BinanceQueries queries, BinanceDialect dialect) {
                 params,
                 BinanceFields.ORDER,
                 then,
-                documents -> BinanceLists.read(documents, row));
+                BinanceLists.of(queries.skipping(), Kind.PAST_ORDER, params.getOrDefault("symbol", ""), row));
     }
 
     private <T> void algoOrders(
@@ -63,7 +64,7 @@ record OrderHistoryQueries(BinanceQueries queries, BinanceDialect dialect) {
                 params,
                 BinanceFields.ALGO_ORDER,
                 then,
-                documents -> BinanceLists.read(documents, row));
+                BinanceLists.of(queries.skipping(), Kind.PAST_ORDER, symbol, row));
     }
 
     private static Map<String, String> params(String symbol) {

@@ -1,5 +1,7 @@
 package io.lockstep.gatewayegress.venue.binance;
 
+import io.lockstep.gatewayegress.venue.Skipping;
+import io.lockstep.gatewayegress.venue.UnreadableItem.Kind;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueTransfer;
 import io.lockstep.gatewayegress.venue.protocol.AssetNames;
@@ -41,7 +43,7 @@ enum WalletHistory {
     /** Email sent, awaiting approval, processing and completed. */
     private static final Set<String> DEBITED = Set.of("0", "2", "4", "6");
 
-    private static final Set<String> SPOT_WALLET = Set.of("", "0", "SPOT");
+    private static final Set<String> SPOT_WALLET = Set.of("0", "SPOT");
 
     private final String path;
     private final String type;
@@ -68,7 +70,14 @@ enum WalletHistory {
                         ? new VenueAnswer.Ok<>(List.of())
                         : answer);
         for (final WalletHistory each : values()) {
-            queries.rest(nowNs, "/sapi/v1/" + each.path, 1, each.params(nowNs, fromNs), null, onList, each::read);
+            queries.rest(
+                    nowNs,
+                    "/sapi/v1/" + each.path,
+                    1,
+                    each.params(nowNs, fromNs),
+                    null,
+                    onList,
+                    documents -> each.read(documents, queries.skipping()));
         }
     }
 
@@ -86,29 +95,46 @@ enum WalletHistory {
         return params;
     }
 
-    List<VenueTransfer> read(List<FlatJson> documents) throws IOException {
+    /** A conversion has two assets, so an unreadable one fails the query, like a row without a name. */
+    List<VenueTransfer> read(List<FlatJson> documents, Skipping skipping) throws IOException {
         final List<VenueTransfer> transfers = new ArrayList<>();
         for (final FlatJson json : documents) {
             for (int i = 0; i < (rows.isEmpty() ? 1 : json.size(rows)); i++) {
                 final String p = rows.isEmpty() ? "" : rows + "." + i + ".";
-                if (hasChangedSpotWallet(json, p)) {
-                    transfers.addAll(row(json, p));
+                if (isKnownToBeElsewhere(json, p)) {
+                    continue;
                 }
+                final Skipping.Item<List<VenueTransfer>> item =
+                        () -> hasChangedSpotWallet(json, p) ? row(json, p) : List.of();
+                final String asset = json.find(p + (this == DEPOSITS || this == WITHDRAWALS ? "coin" : "asset"));
+                transfers.addAll(
+                        this == CONVERSIONS
+                                ? item.read()
+                                : skipping.read(Kind.TRANSFER, asset, item).orElse(List.of()));
             }
         }
         return transfers;
     }
 
+    /** Such a row needs no asset. */
+    private boolean isKnownToBeElsewhere(FlatJson json, String p) {
+        try {
+            return !hasChangedSpotWallet(json, p);
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
     private boolean hasChangedSpotWallet(FlatJson json, String p) throws IOException {
-        return SPOT_WALLET.contains(json.optional(p + "walletType"))
-                && SPOT_WALLET.contains(json.optional(p + (sign > 0 ? "toAccountType" : "fromAccountType")))
+        return isSpotWallet(json, p + "walletType")
+                && isSpotWallet(json, p + (sign > 0 ? "toAccountType" : "fromAccountType"))
                 && switch (this) {
-                    case DEPOSITS -> CREDITED.contains(json.text("status"));
-                    case WITHDRAWALS -> DEBITED.contains(json.text("status"));
-                    case CONVERSIONS -> json.text(p + "orderStatus").equals("SUCCESS");
+                    case DEPOSITS -> CREDITED.contains(code(json, "status"));
+                    case WITHDRAWALS -> DEBITED.contains(code(json, "status"));
+                    case CONVERSIONS -> code(json, p + "orderStatus").equals("SUCCESS");
                     case FROM_OTHER_ACCOUNT, TO_OTHER_ACCOUNT ->
-                        json.text("status").equals("SUCCESS");
-                    default -> json.text(p + "status").equals("CONFIRMED");
+                        code(json, "status").equals("SUCCESS");
+                    default -> code(json, p + "status").equals("CONFIRMED");
                 };
     }
 
@@ -116,18 +142,18 @@ enum WalletHistory {
         return switch (this) {
             case DEPOSITS ->
                 List.of(transfer(
-                        json.text("id"),
+                        code(json, "id"),
                         json.text("coin"),
                         amount(json, "amount"),
                         json.timeNs(json.has("completeTime") ? "completeTime" : "insertTime")));
             case WITHDRAWALS ->
                 List.of(transfer(
-                        json.text("id"),
+                        code(json, "id"),
                         json.text("coin"),
                         amount(json, "amount").add(amount(json, "transactionFee")),
                         utcNs(json.text("applyTime"))));
             case CONVERSIONS -> {
-                final String id = json.text(p + "orderId");
+                final String id = code(json, p + "orderId");
                 final long timeNs = json.timeNs(p + "createTime");
                 yield List.of(
                         transfer(
@@ -138,10 +164,10 @@ enum WalletHistory {
                         transfer(id, json.text(p + "toAsset"), amount(json, p + "toAmount"), timeNs));
             }
             case FROM_OTHER_ACCOUNT, TO_OTHER_ACCOUNT ->
-                List.of(transfer(json.text("tranId"), json.text("asset"), amount(json, "qty"), json.timeNs("time")));
+                List.of(transfer(code(json, "tranId"), json.text("asset"), amount(json, "qty"), json.timeNs("time")));
             default ->
                 List.of(transfer(
-                        json.text(p + "tranId"),
+                        code(json, p + "tranId"),
                         json.text(p + "asset"),
                         amount(json, p + "amount"),
                         json.timeNs(p + "timestamp")));
@@ -153,6 +179,18 @@ enum WalletHistory {
         final long units = sign * VenueNumbers.units(amount.toPlainString());
         return new VenueTransfer(
                 AssetNames.checked(asset), VenueTransfer.listedId(id + " " + asset + " " + units), units, timeNs);
+    }
+
+    private static boolean isSpotWallet(FlatJson json, String path) throws IOException {
+        return json.optional(path).isEmpty() || SPOT_WALLET.contains(code(json, path));
+    }
+
+    /** An id, status or type. Like an asset's name, each has a digit or a capital letter. */
+    private static String code(FlatJson json, String path) throws IOException {
+        if (!AssetNames.isAsset(json.text(path))) {
+            throw new IOException("invalid " + path + ": " + json.text(path));
+        }
+        return json.text(path);
     }
 
     private static BigDecimal amount(FlatJson json, String path) throws IOException {

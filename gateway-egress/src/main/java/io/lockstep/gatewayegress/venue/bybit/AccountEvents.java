@@ -33,17 +33,25 @@ final class AccountEvents {
         this.listener = listener;
     }
 
-    /** @throws IOException if an event may have been missed */
+    /** @throws IOException if an event may have been missed; the readable ones of the message were passed on */
     void onPush(long nowNs, FlatJson json) throws IOException {
         final String topic = json.text("topic");
+        IOException failure = null;
         for (final String p : json.list("data", (_, prefix) -> prefix)) {
-            if (topic.startsWith("execution")) {
-                onExecution(json, p);
-            } else if (topic.startsWith("order")) {
-                onOrder(nowNs, json, p);
-            } else {
-                throw new IOException("unknown topic " + topic);
+            try {
+                if (topic.startsWith("execution")) {
+                    onExecution(json, p);
+                } else if (topic.startsWith("order")) {
+                    onOrder(nowNs, json, p);
+                } else {
+                    throw new IOException("unknown topic " + topic);
+                }
+            } catch (IOException e) {
+                failure = e;
             }
+        }
+        if (failure != null) {
+            throw failure;
         }
     }
 

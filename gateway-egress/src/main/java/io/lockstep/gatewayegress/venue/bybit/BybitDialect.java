@@ -127,12 +127,15 @@ enum BybitDialect {
                 TextIds.number(id(json, json.path(p, "orderId"))),
                 status(json.text(json.path(p, "orderStatus"))),
                 FillOrigin.ORDER,
-                json.optional(json.path(p, "cumExecQty")));
+                VenueNumbers.optional(json, json.path(p, "cumExecQty")));
     }
 
     static VenueOrder openOrder(FlatJson json, String p) throws IOException {
         return order(json, p)
-                .withStop(json.optional(p + "side"), json.optional(p + "qty"), json.optional(p + "triggerPrice"));
+                .withStop(
+                        json.optional(p + "side"),
+                        VenueNumbers.optional(json, p + "qty"),
+                        VenueNumbers.optional(json, p + "triggerPrice"));
     }
 
     /** A response only acknowledges a request; its outcome arrives as an event. */
@@ -145,7 +148,15 @@ enum BybitDialect {
         if (!ID.matches(json.text(path))) {
             throw new IOException(path + " is not an id: " + json.text(path));
         }
-        return json.text(path);
+        return withDigit(json.text(path));
+    }
+
+    /** A row would be booked again under a garbled id. */
+    static String withDigit(String id) throws IOException {
+        if (id.chars().noneMatch(Character::isDigit)) {
+            throw new IOException("invalid id " + id);
+        }
+        return id;
     }
 
     /** An amount that Bybit leaves empty if it is zero or does not apply. */

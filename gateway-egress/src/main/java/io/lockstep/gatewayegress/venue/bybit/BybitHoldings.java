@@ -3,6 +3,7 @@ package io.lockstep.gatewayegress.venue.bybit;
 import io.lockstep.codecs.venue.TextIds;
 import io.lockstep.gatewayegress.venue.Skipping;
 import io.lockstep.gatewayegress.venue.TradePayment;
+import io.lockstep.gatewayegress.venue.UnreadableItem.Kind;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
 import io.lockstep.gatewayegress.venue.VenueFunding;
@@ -26,13 +27,9 @@ final class BybitHoldings {
 
     /** Borrowed coins do not count. On spot, locked funds count as available, because no event reports their release. */
     static List<VenueBalance> balances(FlatJson body, BybitDialect dialect, Skipping skipping) throws IOException {
-        return body
-                .list(
-                        "result.list.0.coin",
-                        (json, p) -> skipping.read(json.find(p + "coin"), () -> balance(json, p, dialect)))
-                .stream()
-                .flatMap(Optional::stream)
-                .toList();
+        return body.present(
+                "result.list.0.coin",
+                (json, p) -> skipping.read(Kind.BALANCE, json.find(p + "coin"), () -> balance(json, p, dialect)));
     }
 
     private static VenueBalance balance(FlatJson json, String p, BybitDialect dialect) throws IOException {
@@ -51,10 +48,6 @@ final class BybitHoldings {
                 VenueBalance.units(available.max(BigDecimal.ZERO).toPlainString()),
                 0);
         return dialect == BybitDialect.SPOT ? balance.withAllAvailable() : balance;
-    }
-
-    static Optional<VenuePosition> position(FlatJson json, String p, Skipping skipping) throws IOException {
-        return skipping.read(json.find(p + "symbol"), () -> position(json, p)).flatMap(open -> open);
     }
 
     static Optional<VenuePosition> position(FlatJson json, String p) throws IOException {
@@ -84,23 +77,27 @@ final class BybitHoldings {
 
     /** Also reads trades. Spot and linear share symbols, so those of another category get its name as a prefix. */
     static Optional<VenueBooking> row(FlatJson json, String p, String ownCategory) throws IOException {
-        final String type = json.text(p + "type");
+        final String type = AssetNames.symbol(json.text(p + "type"));
         final long units = VenueNumbers.units(json.text(p + "change"));
         if (units == 0) {
             return Optional.empty();
         }
         final String asset = AssetNames.checked(json.text(p + "currency"));
         final long timeNs = json.timeNs(p + "transactionTime");
-        final long id = TextIds.number(json.text(p + "id") + " " + asset + " " + units + " " + timeNs);
+        final long id =
+                TextIds.number(BybitDialect.withDigit(json.text(p + "id")) + " " + asset + " " + units + " " + timeNs);
         if (FILL_TYPES.contains(type)) {
             final String category = json.optional(p + "category");
+            if (!category.matches("[a-z]*")) {
+                throw new IOException("invalid category " + category);
+            }
             final String symbol = (category.equals(ownCategory) ? "" : category) + json.optional(p + "symbol");
             return Optional.of(new TradePayment(
                     symbol, asset, TextIds.number(id + " " + json.optional(p + "tradeId")), units, timeNs));
         }
         return Optional.of(
                 type.equals("SETTLEMENT")
-                        ? new VenueFunding(json.text(p + "symbol"), id, units, timeNs, asset)
+                        ? new VenueFunding(AssetNames.symbol(json.text(p + "symbol")), id, units, timeNs, asset)
                         : new VenueTransfer(asset, id, units, timeNs));
     }
 }

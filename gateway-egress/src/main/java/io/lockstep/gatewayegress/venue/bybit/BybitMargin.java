@@ -81,8 +81,9 @@ final class BybitMargin {
             return;
         }
         final String body = "{\"setMarginMode\":\"" + (change.isIsolated() ? "ISOLATED" : "REGULAR") + "_MARGIN\"}";
+        final long skippedBefore = session.skipping().count();
         final Consumer<List<VenuePosition>> onPositions = positions -> {
-            if (positions.isEmpty()) {
+            if (positions.isEmpty() && session.skipping().count() == skippedBefore) {
                 session.set(
                         "account/set-margin-mode",
                         body,

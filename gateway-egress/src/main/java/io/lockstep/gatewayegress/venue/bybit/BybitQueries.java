@@ -5,7 +5,7 @@ import io.lockstep.gatewayegress.venue.AccountQueries;
 import io.lockstep.gatewayegress.venue.ListedOrder;
 import io.lockstep.gatewayegress.venue.MarginChange;
 import io.lockstep.gatewayegress.venue.PastOrder;
-import io.lockstep.gatewayegress.venue.Skipping;
+import io.lockstep.gatewayegress.venue.UnreadableItem.Kind;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
@@ -129,7 +129,12 @@ final class BybitQueries implements AccountQueries {
     /** Includes conditional orders. */
     @Override
     public void openOrders(long nowNs, VenueShard shard, Consumer<VenueAnswer<List<VenueOrder>>> then) {
-        new Pages<>(session, "order/realtime", (json, p) -> Optional.of(BybitDialect.openOrder(json, p)))
+        Pages.skipping(
+                        session,
+                        "order/realtime",
+                        Kind.OPEN_ORDER,
+                        shard.symbol(),
+                        (json, p) -> Optional.of(BybitDialect.openOrder(json, p)))
                 .read(List.of(dialect.about(shard) + "&limit=50"), then);
     }
 
@@ -140,18 +145,24 @@ final class BybitQueries implements AccountQueries {
 
     @Override
     public void latestOrders(long nowNs, String symbol, Consumer<VenueAnswer<List<PastOrder>>> then) {
-        history(dialect.about(symbol), then);
+        history(symbol, "", then);
     }
 
     @Override
     public void latestStops(long nowNs, String symbol, Consumer<VenueAnswer<List<PastOrder>>> then) {
-        history(dialect.about(symbol) + "&orderFilter=StopOrder", then);
+        history(symbol, "&orderFilter=StopOrder", then);
     }
 
-    private void history(String query, Consumer<VenueAnswer<List<PastOrder>>> then) {
+    private void history(String symbol, String filter, Consumer<VenueAnswer<List<PastOrder>>> then) {
         final FlatJson.Element<PastOrder> row =
                 (json, p) -> new PastOrder(BybitDialect.openOrder(json, p), json.number(p + "createdTime"));
-        session.get("order/history", query + "&limit=50", body -> body.list("result.list", row), then);
+        session.get(
+                "order/history",
+                dialect.about(symbol) + filter + "&limit=50",
+                body -> body.present(
+                        "result.list",
+                        (json, p) -> session.skipping().read(Kind.PAST_ORDER, symbol, () -> row.read(json, p))),
+                then);
     }
 
     @Override
@@ -166,14 +177,18 @@ final class BybitQueries implements AccountQueries {
                 VenueAnswer.map(fills -> oldestFirst(fills.stream(), fromNs), then);
         final List<String> windows = windows(dialect.about(shard) + "&limit=100", fromMs);
         final int enough = isFirst ? FIRST_READ_FILLS : Integer.MAX_VALUE;
-        new Pages<>(session, "execution/list", fill).upTo(enough).readConcurrently(windows, answer -> {
-            if (answer instanceof VenueAnswer.Ok<List<Execution>>(var fills) && fills.size() >= enough) {
-                // Only a read in order leaves no gap among the latest fills.
-                new Pages<>(session, "execution/list", fill).upTo(enough).read(windows, sorted);
-            } else {
-                sorted.accept(answer);
-            }
-        });
+        Pages.skipping(session, "execution/list", Kind.FILL, shard.symbol(), fill)
+                .upTo(enough)
+                .readConcurrently(windows, answer -> {
+                    if (answer instanceof VenueAnswer.Ok<List<Execution>>(var fills) && fills.size() >= enough) {
+                        // Only a read in order leaves no gap among the latest fills.
+                        Pages.skipping(session, "execution/list", Kind.FILL, shard.symbol(), fill)
+                                .upTo(enough)
+                                .read(windows, sorted);
+                    } else {
+                        sorted.accept(answer);
+                    }
+                });
     }
 
     private static List<VenueTrade> oldestFirst(Stream<Execution> fills, long fromNs) {
@@ -191,14 +206,15 @@ final class BybitQueries implements AccountQueries {
             long fromNs,
             Consumer<VenueAnswer<Map<Integer, List<VenueTrade>>>> then) {
         final long fromMs = fromNs == 0 ? session.venueMs() - FIRST_READ_MS : TimeUnit.NANOSECONDS.toMillis(fromNs);
-        final Pages<Map.Entry<Integer, Execution>> pages = new Pages<>(session, "execution/list", (json, p) -> {
-            for (final VenueShard shard : wanted) {
-                if (Execution.isFill(json, p) && Execution.isOf(shard, json, p)) {
-                    return Optional.of(Map.entry(shard.shardId(), Execution.read(json, p, shard)));
-                }
-            }
-            return Optional.empty();
-        });
+        final Pages<Map.Entry<Integer, Execution>> pages =
+                Pages.skipping(session, "execution/list", Kind.FILL, "", (json, p) -> {
+                    for (final VenueShard shard : wanted) {
+                        if (Execution.isFill(json, p) && Execution.isOf(shard, json, p)) {
+                            return Optional.of(Map.entry(shard.shardId(), Execution.read(json, p, shard)));
+                        }
+                    }
+                    return Optional.empty();
+                });
         final Consumer<List<Map.Entry<Integer, Execution>>> group = all -> {
             final Map<Integer, List<VenueTrade>> byShard = new HashMap<>();
             wanted.forEach(shard -> byShard.put(
@@ -223,9 +239,11 @@ final class BybitQueries implements AccountQueries {
                         + (shard.isSpot() ? "" : "&settleCoin=" + shard.settleAsset()))
                 .distinct()
                 .toList();
-        new Pages<>(
+        Pages.skipping(
                         session,
                         "order/realtime",
+                        Kind.OPEN_ORDER,
+                        "",
                         (json, p) ->
                                 Optional.of(new ListedOrder(json.text(p + "symbol"), BybitDialect.openOrder(json, p))))
                 .read(queries, then);
@@ -246,7 +264,8 @@ final class BybitQueries implements AccountQueries {
                         .sorted(Comparator.comparingLong(VenueBooking::venueTimeNs))
                         .toList(),
                 then);
-        final Pages<VenueBooking> log = new Pages<>(session, "account/transaction-log", BybitHoldings::booking);
+        final Pages<VenueBooking> log =
+                Pages.skipping(session, "account/transaction-log", Kind.BOOKING, "", BybitHoldings::booking);
         log.upToPages(UNFILTERED_PAGES).read(windows(all, fromMs), answer -> {
             if (answer instanceof VenueAnswer.Ok && log.isCut()) {
                 final List<String> byType = BOOKING_TYPES.stream()
@@ -274,31 +293,21 @@ final class BybitQueries implements AccountQueries {
 
     @Override
     public void balances(long nowNs, Consumer<VenueAnswer<List<VenueBalance>>> then) {
-        balances(nowNs, Skipping.NONE, then);
-    }
-
-    @Override
-    public void balances(long nowNs, Skipping skipping, Consumer<VenueAnswer<List<VenueBalance>>> then) {
         session.get(
                 "account/wallet-balance",
                 "accountType=UNIFIED",
-                body -> BybitHoldings.balances(body, dialect, skipping),
+                body -> BybitHoldings.balances(body, dialect, session.skipping()),
                 then);
     }
 
     @Override
     public void positions(long nowNs, Consumer<VenueAnswer<List<VenuePosition>>> then) {
-        positions(nowNs, Skipping.NONE, then);
-    }
-
-    @Override
-    public void positions(long nowNs, Skipping skipping, Consumer<VenueAnswer<List<VenuePosition>>> then) {
         final List<String> queries = shards.stream()
                 .filter(shard -> !shard.isSpot())
                 .map(shard -> "category=linear&limit=200&settleCoin=" + shard.settleAsset())
                 .distinct()
                 .toList();
-        new Pages<>(session, "position/list", (json, p) -> BybitHoldings.position(json, p, skipping))
+        Pages.skipping(session, "position/list", Kind.POSITION, "", BybitHoldings::position)
                 .read(queries, then);
     }
 
@@ -328,7 +337,12 @@ final class BybitQueries implements AccountQueries {
 
     @Override
     public void statement(long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
-        new Pages<>(session, "account/transaction-log", (json, p) -> BybitHoldings.row(json, p, dialect.category))
+        Pages.skipping(
+                        session,
+                        "account/transaction-log",
+                        Kind.BOOKING,
+                        "",
+                        (json, p) -> BybitHoldings.row(json, p, dialect.category))
                 .read(windows("accountType=UNIFIED&limit=50", TimeUnit.NANOSECONDS.toMillis(fromNs)), then);
     }
 }

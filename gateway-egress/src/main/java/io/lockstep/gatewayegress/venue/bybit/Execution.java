@@ -32,12 +32,12 @@ record Execution(VenueTrade trade, long sequence, BigDecimal leaves) {
      * trade, which the comparison of positions reports.
      */
     static boolean isFill(FlatJson json, String p) throws IOException {
-        return !List.of("Funding", "Settle", "CorporateAction").contains(json.text(p + "execType"));
+        return !List.of("Funding", "Settle", "CorporateAction").contains(AssetNames.symbol(json.text(p + "execType")));
     }
 
     /** An execution has no position index, so in hedge mode its side and whether it closes something identify the position. */
     static boolean isOf(VenueShard shard, FlatJson json, String p) throws IOException {
-        if (!shard.symbol().equals(json.text(p + "symbol"))) {
+        if (!shard.symbol().equals(AssetNames.symbol(json.text(p + "symbol")))) {
             return false;
         }
         final boolean closes = BybitDialect.amount(json, p + "closedSize").signum() > 0;

@@ -1,5 +1,6 @@
 package io.lockstep.gatewayegress.venue.bybit;
 
+import io.lockstep.gatewayegress.venue.UnreadableItem.Kind;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import java.io.IOException;
@@ -30,6 +31,25 @@ final class Pages<T> {
         this.session = session;
         this.endpoint = endpoint;
         this.element = element;
+    }
+
+    /**
+     * Leaves out the rows that are unreadable.
+     *
+     * @param symbol empty for a list of the whole account
+     */
+    static <T> Pages<T> skipping(
+            BybitSession session, String endpoint, Kind kind, String symbol, FlatJson.Element<Optional<T>> element) {
+        return new Pages<>(
+                session,
+                endpoint,
+                (json, p) -> session.skipping()
+                        .read(
+                                kind,
+                                symbol.isEmpty() ? json.find(p + "symbol") : symbol,
+                                json.find(p + "currency"),
+                                () -> element.read(json, p))
+                        .flatMap(row -> row));
     }
 
     /** Stops with the page that reaches this many rows. */

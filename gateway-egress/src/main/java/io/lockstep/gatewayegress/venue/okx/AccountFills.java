@@ -1,6 +1,7 @@
 package io.lockstep.gatewayegress.venue.okx;
 
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.UnreadableItem.Kind;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
@@ -62,7 +63,7 @@ record AccountFills(OkxDialect dialect, OkxPages pages, List<VenueShard> shards)
                 "/api/v5/trade/" + list,
                 weight,
                 params,
-                new OkxPages.Element<>(OkxFields.FILL, "billId", this::fills),
+                new OkxPages.Element<>(Kind.FILL, OkxFields.FILL, "billId", this::fills),
                 _ -> found.size() >= MAX_PERIOD_FILLS,
                 found,
                 answer -> then.accept(

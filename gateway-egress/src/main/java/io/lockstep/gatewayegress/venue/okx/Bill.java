@@ -4,6 +4,7 @@ import io.lockstep.gatewayegress.venue.TradePayment;
 import io.lockstep.gatewayegress.venue.VenueBooking;
 import io.lockstep.gatewayegress.venue.VenueFunding;
 import io.lockstep.gatewayegress.venue.VenueTransfer;
+import io.lockstep.gatewayegress.venue.protocol.AssetNames;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import io.lockstep.gatewayegress.venue.protocol.VenueNumbers;
 import java.io.IOException;
@@ -27,7 +28,7 @@ record Bill(String kind, long units, VenueBooking booking) {
             List.of("1", FUNDING, "4", "7", "10", "11", "12", "22", "27", "28", "29", "30", "34", "250", "251");
 
     static Bill read(FlatJson json, String p) throws IOException {
-        final String kind = json.text(p + "type");
+        final String kind = Long.toString(json.number(p + "type"));
         // An isolated position has its own balance, which counts as part of the wallet.
         final BigDecimal isolated = json.optional(p + "mgnMode").equals("isolated")
                 ? OkxHoldings.amount(json, p + "posBalChg")
@@ -44,7 +45,7 @@ record Bill(String kind, long units, VenueBooking booking) {
                 kind,
                 units,
                 kind.equals(FUNDING)
-                        ? new VenueFunding(json.text(p + "instId"), id, units, timeNs, asset)
+                        ? new VenueFunding(AssetNames.symbol(json.text(p + "instId")), id, units, timeNs, asset)
                         : new VenueTransfer(asset, id, units, timeNs));
     }
 

@@ -28,7 +28,14 @@ final class InstrumentCodes {
      *
      * @param contractUnits units of the asset that a quantity of one is
      */
-    record Told(long code, long contractUnits) {}
+    record Told(long code, long contractUnits) {
+        boolean isComplete() {
+            return code != NO_CODE && contractUnits != VenueSession.UNREADABLE_CONTRACT;
+        }
+    }
+
+    /** Backstops are placed without the number. */
+    static final long NO_CODE = -1;
 
     private static final String PATH = "/api/v5/public/instruments";
     private static final int WEIGHT = 3;
@@ -95,34 +102,44 @@ final class InstrumentCodes {
         if (answer instanceof VenueAnswer.Ok<Map<String, Told>>(var found)) {
             instruments.putAll(found);
         }
-        isRefused = !toAsk.removeIf(instruments::containsKey);
+        isRefused = !toAsk.removeIf(symbol ->
+                instruments.containsKey(symbol) && instruments.get(symbol).isComplete());
     }
 
     private Map<String, Told> readAll(FlatJson body) throws IOException {
         final Map<String, Told> found = new HashMap<>();
         for (final String p : body.list("data", (_, prefix) -> prefix)) {
-            if (wanted.contains(body.text(p + "instId"))) {
+            if (toAsk.contains(body.optional(p + "instId"))) {
                 found.put(body.text(p + "instId"), told(body, p));
             }
         }
         return found;
     }
 
-    /** Spot has no contracts. */
+    /** An entry that is partly unreadable is kept, because it lets exits through, and is requested again. */
     private static Told told(FlatJson body, String p) throws IOException {
-        final long code = body.number(p + "instIdCode");
+        if (body.size("data") == 0) {
+            throw new IOException("the instrument is not listed");
+        }
+        final long code =
+                body.optional(p + "instIdCode").matches("[0-9]{1,18}") ? body.number(p + "instIdCode") : NO_CODE;
+        return new Told(code, code == NO_CODE ? VenueSession.UNREADABLE_CONTRACT : contractUnits(body, p));
+    }
+
+    /** Spot has no contracts. */
+    private static long contractUnits(FlatJson body, String p) {
         final String value = body.find(p + "ctVal");
         if (value == null || value.isEmpty()) {
-            return new Told(code, VenueSession.ONE);
+            return VenueSession.ONE;
         }
         final String factor = Objects.requireNonNullElse(body.find(p + "ctMult"), "1");
         try {
             final BigDecimal units = new BigDecimal(value)
                     .multiply(factor.isEmpty() ? BigDecimal.ONE : new BigDecimal(factor))
                     .multiply(BigDecimal.valueOf(VenueSession.ONE));
-            return new Told(code, units.longValueExact());
-        } catch (ArithmeticException | NumberFormatException e) {
-            throw new IOException("invalid contract value " + value, e);
+            return Math.max(VenueSession.UNREADABLE_CONTRACT, units.longValueExact());
+        } catch (ArithmeticException | NumberFormatException _) {
+            return VenueSession.UNREADABLE_CONTRACT;
         }
     }
 }

@@ -1,7 +1,9 @@
 package io.lockstep.gatewayegress.venue.okx;
 
 import io.lockstep.gatewayegress.venue.Skipping;
+import io.lockstep.gatewayegress.venue.UnreadableItem.Kind;
 import io.lockstep.gatewayegress.venue.VenuePosition;
+import io.lockstep.gatewayegress.venue.protocol.AssetNames;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import java.io.IOException;
 import java.util.HashSet;
@@ -35,20 +37,27 @@ final class MarginModes {
         }
     }
 
-    /** Reads a list of all positions, and remembers their modes. */
+    /** Reads a list of all positions, and remembers their modes. An exit needs the mode even if its position is unreadable. */
     List<VenuePosition> read(FlatJson body, Skipping skipping) throws IOException {
         final Set<Held> open = new HashSet<>();
-        final List<Optional<VenuePosition>> all = body.list(
-                "data",
-                (json, p) -> skipping.read(json.find(p + "instId"), () -> {
-                    final VenuePosition position = OkxHoldings.position(json, p);
-                    if (position.quantityUnits() != 0) {
-                        open.add(new Held(position.symbol(), json.optional(p + "mgnMode")));
-                    }
-                    return position;
-                }));
+        final List<VenuePosition> all = body.present("data", (json, p) -> {
+            final String mode = json.optional(p + "mgnMode");
+            final Optional<VenuePosition> position =
+                    skipping.read(Kind.POSITION, json.find(p + "instId"), () -> OkxHoldings.position(json, p));
+            if (position.isEmpty() || !(mode.equals(name(true)) || mode.equals(name(false)))) {
+                final String symbol =
+                        AssetNames.isSymbol(json.optional(p + "instId")) ? json.optional(p + "instId") : "";
+                positions.stream()
+                        .filter(known -> symbol.isEmpty() || known.symbol.equals(symbol))
+                        .forEach(open::add);
+            }
+            if (position.filter(each -> each.quantityUnits() == 0).isEmpty()) {
+                open.add(new Held(json.optional(p + "instId"), mode));
+            }
+            return position;
+        });
         replacePositions(open);
-        return all.stream().flatMap(Optional::stream).toList();
+        return all;
     }
 
     private void replacePositions(Set<Held> open) {

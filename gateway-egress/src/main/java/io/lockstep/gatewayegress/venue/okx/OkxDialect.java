@@ -20,7 +20,6 @@ import io.lockstep.gatewayegress.venue.protocol.VenueNumbers;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -158,7 +157,7 @@ enum OkxDialect {
                 json.number(json.path(p, "ordId")),
                 status(json.text(json.path(p, "state"))),
                 FillOrigin.ORDER,
-                Objects.requireNonNullElse(json.find(json.path(p, "accFillSz")), ""));
+                VenueNumbers.optional(json, json.path(p, "accFillSz")));
     }
 
     /** A request that the venue took: what becomes of it the stream tells. */

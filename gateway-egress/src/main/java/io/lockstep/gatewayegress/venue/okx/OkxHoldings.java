@@ -1,6 +1,7 @@
 package io.lockstep.gatewayegress.venue.okx;
 
 import io.lockstep.gatewayegress.venue.Skipping;
+import io.lockstep.gatewayegress.venue.UnreadableItem.Kind;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
@@ -9,7 +10,6 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
-import java.util.Optional;
 
 /** What the account has, as REST answers tell it. */
 final class OkxHoldings {
@@ -21,9 +21,10 @@ final class OkxHoldings {
      */
     static List<VenueBalance> balances(FlatJson body, boolean isSpot, Skipping skipping) throws IOException {
         return body
-                .list("data.0.details", (json, p) -> skipping.read(json.find(p + "ccy"), () -> balance(json, p)))
+                .present(
+                        "data.0.details",
+                        (json, p) -> skipping.read(Kind.BALANCE, json.find(p + "ccy"), () -> balance(json, p)))
                 .stream()
-                .flatMap(Optional::stream)
                 .map(balance -> isSpot ? balance.withAllAvailable() : balance)
                 .toList();
     }

@@ -105,10 +105,13 @@ final class OkxMargin {
             return;
         }
 
+        final long skippedBefore = rest.skipping().count();
         // Orders first: one that fills between the two queries is then among the positions.
         final Consumer<List<VenueOrder>> onOrders = orders -> {
             final Consumer<List<VenuePosition>> onPositions = _ -> {
-                if (orders.isEmpty() && !queries.modes().hasPosition(shard.symbol(), !change.isIsolated())) {
+                if (orders.isEmpty()
+                        && rest.skipping().count() == skippedBefore
+                        && !queries.modes().hasPosition(shard.symbol(), !change.isIsolated())) {
                     set.run();
                 } else {
                     then.accept(new VenueAnswer.Ok<>(false));

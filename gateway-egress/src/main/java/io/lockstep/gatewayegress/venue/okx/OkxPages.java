@@ -1,5 +1,6 @@
 package io.lockstep.gatewayegress.venue.okx;
 
+import io.lockstep.gatewayegress.venue.UnreadableItem.Kind;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import java.util.List;
@@ -23,8 +24,11 @@ record OkxPages(OkxRest rest) {
         }
     }
 
+    /** @param size includes the lines that were skipped */
+    private record Page<T>(List<Line<T>> lines, int size) {}
+
     /** How a line of a list is read. */
-    record Element<T>(@Nullable OkxFields fields, String id, FlatJson.Element<T> reader) {}
+    record Element<T>(Kind kind, @Nullable OkxFields fields, String id, FlatJson.Element<T> reader) {}
 
     /**
      * Reads page by page, until one is not full or something in it was long enough ago. A venue whose pages lead nowhere has
@@ -41,8 +45,18 @@ record OkxPages(OkxRest rest) {
             Predicate<T> isEnough,
             Map<String, T> found,
             Consumer<VenueAnswer<List<T>>> then) {
-        final OkxRequests.Reader<List<Line<T>>> reader = body ->
-                body.list("data", (json, p) -> new Line<>(json.text(p + element.id), element.reader.read(json, p)));
+        final OkxRequests.Reader<Page<T>> reader = body -> new Page<>(
+                body.present(
+                        "data",
+                        (json, p) -> rest.skipping()
+                                .read(
+                                        element.kind,
+                                        params.getOrDefault("instId", json.find(p + "instId")),
+                                        json.find(p + "ccy"),
+                                        () -> new Line<>(
+                                                Long.toString(json.number(p + element.id)),
+                                                element.reader.read(json, p)))),
+                body.size("data"));
         rest.get(
                 nowNs,
                 path,
@@ -51,10 +65,10 @@ record OkxPages(OkxRest rest) {
                 element.fields,
                 answer -> {
                     switch (answer) {
-                        case VenueAnswer.Ok<List<Line<T>>>(var lines) -> {
+                        case VenueAnswer.Ok<Page<T>>(Page(var lines, var size)) -> {
                             final int before = found.size();
                             lines.forEach(line -> found.putIfAbsent(line.key(), line.value));
-                            if (lines.size() < PAGE || isEnough.test(lines.getLast().value)) {
+                            if (size < PAGE || (!lines.isEmpty() && isEnough.test(lines.getLast().value))) {
                                 then.accept(new VenueAnswer.Ok<>(List.copyOf(found.values())));
                             } else if (found.size() == before) {
                                 then.accept(new VenueAnswer.Unknown<>(path + ": pagination makes no progress"));
@@ -65,9 +79,9 @@ record OkxPages(OkxRest rest) {
                                 read(rest.nowNs(), path, weight, params, element, isEnough, found, then);
                             }
                         }
-                        case VenueAnswer.Refused<List<Line<T>>>(var code, var message) ->
+                        case VenueAnswer.Refused<Page<T>>(var code, var message) ->
                             then.accept(new VenueAnswer.Refused<>(code, message));
-                        case VenueAnswer.Unknown<List<Line<T>>>(var why) -> then.accept(new VenueAnswer.Unknown<>(why));
+                        case VenueAnswer.Unknown<Page<T>>(var why) -> then.accept(new VenueAnswer.Unknown<>(why));
                     }
                 },
                 reader);

@@ -5,7 +5,7 @@ import io.lockstep.gatewayegress.venue.AccountQueries;
 import io.lockstep.gatewayegress.venue.ListedOrder;
 import io.lockstep.gatewayegress.venue.MarginChange;
 import io.lockstep.gatewayegress.venue.PastOrder;
-import io.lockstep.gatewayegress.venue.Skipping;
+import io.lockstep.gatewayegress.venue.UnreadableItem.Kind;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
@@ -95,7 +95,7 @@ final class OkxQueries implements AccountQueries {
     public void openOrders(long nowNs, VenueShard shard, Consumer<VenueAnswer<List<VenueOrder>>> then) {
         final Map<String, String> params = params("instType", dialect.name());
         params.put("instId", shard.symbol());
-        final Element<VenueOrder> order = new Element<>(OkxFields.ORDER, "ordId", OkxDialect::order);
+        final Element<VenueOrder> order = new Element<>(Kind.OPEN_ORDER, OkxFields.ORDER, "ordId", OkxDialect::order);
         pages.read(nowNs, TRADE + "orders-pending", 1, params, order, _ -> false, new LinkedHashMap<>(), then);
     }
 
@@ -117,6 +117,7 @@ final class OkxQueries implements AccountQueries {
     public void accountOrders(long nowNs, Consumer<VenueAnswer<List<ListedOrder>>> then) {
         final Consumer<VenueAnswer<List<ListedOrder>>> joined = VenueAnswer.joining(2, then);
         final Element<ListedOrder> order = new Element<>(
+                Kind.OPEN_ORDER,
                 OkxFields.ORDER,
                 "ordId",
                 (json, p) -> new ListedOrder(json.text(p + "instId"), OkxDialect.order(json, p)));
@@ -143,7 +144,7 @@ final class OkxQueries implements AccountQueries {
 
     private void stops(long nowNs, Consumer<VenueAnswer<List<ListedOrder>>> then) {
         final Consumer<VenueAnswer<List<ListedOrder>>> joined = VenueAnswer.joining(OkxStops.TYPES.size(), then);
-        final Element<ListedOrder> stop = new Element<>(null, "algoId", OkxStops::pending);
+        final Element<ListedOrder> stop = new Element<>(Kind.OPEN_ORDER, null, "algoId", OkxStops::pending);
         for (final String type : OkxStops.TYPES) {
             final Map<String, String> params = params("instType", dialect.name());
             params.put("ordType", type);
@@ -174,7 +175,7 @@ final class OkxQueries implements AccountQueries {
         params.put("instId", symbol);
         params.put("ordType", dialect == OkxDialect.SPOT ? "trigger" : "conditional");
         params.put("state", state);
-        rest.get(nowNs, TRADE + "orders-algo-history", 1, params, null, then, body -> body.list("data", row));
+        rest.get(nowNs, TRADE + "orders-algo-history", 1, params, null, then, history(symbol, row));
     }
 
     @Override
@@ -183,7 +184,12 @@ final class OkxQueries implements AccountQueries {
         params.put("instId", symbol);
         final FlatJson.Element<PastOrder> row =
                 (json, p) -> new PastOrder(OkxDialect.order(json, p), json.number(p + "cTime"));
-        rest.get(nowNs, TRADE + "orders-history", 2, params, OkxFields.ORDER, then, body -> body.list("data", row));
+        rest.get(nowNs, TRADE + "orders-history", 2, params, OkxFields.ORDER, then, history(symbol, row));
+    }
+
+    private <T> OkxRequests.Reader<List<T>> history(String symbol, FlatJson.Element<T> row) {
+        return body -> body.present(
+                "data", (json, p) -> rest.skipping().read(Kind.PAST_ORDER, symbol, () -> row.read(json, p)));
     }
 
     /** Those that ended within the last seven days. */
@@ -191,7 +197,7 @@ final class OkxQueries implements AccountQueries {
     public void orders(long nowNs, VenueShard shard, long fromId, Consumer<VenueAnswer<List<VenueOrder>>> then) {
         final Map<String, String> params = params("instType", dialect.name());
         params.put("instId", shard.symbol());
-        final Element<VenueOrder> order = new Element<>(OkxFields.ORDER, "ordId", OkxDialect::order);
+        final Element<VenueOrder> order = new Element<>(Kind.PAST_ORDER, OkxFields.ORDER, "ordId", OkxDialect::order);
         pages.read(
                 nowNs,
                 TRADE + "orders-history",
@@ -212,6 +218,7 @@ final class OkxQueries implements AccountQueries {
         final Map<String, String> params = params("instType", dialect.name());
         params.put("instId", shard.symbol());
         final Element<VenueTrade> fill = new Element<>(
+                Kind.FILL,
                 OkxFields.FILL,
                 BILL,
                 (json, p) -> OkxDialect.trade(json, p, shard).listedFor(shard, json.find(p + "posSide")));
@@ -245,8 +252,11 @@ final class OkxQueries implements AccountQueries {
     @Override
     public void bookings(long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
         final boolean isFarBack = nowNs - fromNs > LONG_NS;
+        final long skippedBefore = rest.skipping().count();
         bills(nowNs, fromNs, "", _ -> isFarBack, answer -> {
-            if (isFarBack && answer instanceof VenueAnswer.Ok<List<Bill>>(var bills) && bills.size() >= OkxPages.PAGE) {
+            if (isFarBack
+                    && answer instanceof VenueAnswer.Ok<List<Bill>>(var bills)
+                    && bills.size() + rest.skipping().count() - skippedBefore >= OkxPages.PAGE) {
                 eachKind(nowNs, fromNs, Bill.OTHERS.iterator(), new ArrayList<>(), then);
             } else {
                 then.accept(bookings(answer));
@@ -260,7 +270,7 @@ final class OkxQueries implements AccountQueries {
         final List<String> lists = isOld ? List.of("bills", "bills-archive") : List.of("bills");
         final Consumer<VenueAnswer<List<Bill>>> joined =
                 VenueAnswer.joining(lists.size(), VenueAnswer.map(Bill::statement, then));
-        final Element<Bill> bill = new Element<>(OkxFields.BILL, BILL, Bill::read);
+        final Element<Bill> bill = new Element<>(Kind.BOOKING, OkxFields.BILL, BILL, Bill::read);
         for (final String list : lists) {
             final long beginNs = list.equals("bills") && isOld ? nowNs - RECENT_BILLS_NS : fromNs;
             final Map<String, String> params = params("begin", Long.toString(TimeUnit.NANOSECONDS.toMillis(beginNs)));
@@ -303,7 +313,7 @@ final class OkxQueries implements AccountQueries {
         if (!kind.isEmpty()) {
             params.put("type", kind);
         }
-        final Element<Bill> bill = new Element<>(OkxFields.BILL, BILL, Bill::read);
+        final Element<Bill> bill = new Element<>(Kind.BOOKING, OkxFields.BILL, BILL, Bill::read);
         pages.read(nowNs, ACCOUNT + "bills", RARE, params, bill, isEnough, new LinkedHashMap<>(), then);
     }
 
@@ -315,11 +325,6 @@ final class OkxQueries implements AccountQueries {
 
     @Override
     public void balances(long nowNs, Consumer<VenueAnswer<List<VenueBalance>>> then) {
-        balances(nowNs, Skipping.NONE, then);
-    }
-
-    @Override
-    public void balances(long nowNs, Skipping skipping, Consumer<VenueAnswer<List<VenueBalance>>> then) {
         final boolean isSpot = dialect == OkxDialect.SPOT;
         rest.get(
                 nowNs,
@@ -328,16 +333,11 @@ final class OkxQueries implements AccountQueries {
                 Map.of(),
                 OkxFields.BALANCE,
                 then,
-                body -> OkxHoldings.balances(body, isSpot, skipping));
+                body -> OkxHoldings.balances(body, isSpot, rest.skipping()));
     }
 
     @Override
     public void positions(long nowNs, Consumer<VenueAnswer<List<VenuePosition>>> then) {
-        positions(nowNs, Skipping.NONE, then);
-    }
-
-    @Override
-    public void positions(long nowNs, Skipping skipping, Consumer<VenueAnswer<List<VenuePosition>>> then) {
         if (dialect == OkxDialect.SPOT) {
             then.accept(new VenueAnswer.Ok<>(List.of()));
             return;
@@ -350,7 +350,7 @@ final class OkxQueries implements AccountQueries {
                 params,
                 OkxFields.POSITION,
                 then,
-                body -> modes.read(body, skipping));
+                body -> modes.read(body, rest.skipping()));
     }
 
     /** All there are, however many: lists are read to where they began. */

@@ -1,5 +1,6 @@
 package io.lockstep.gatewayegress.venue.okx;
 
+import io.lockstep.gatewayegress.venue.Skipping;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.protocol.EndpointLimit;
 import io.lockstep.gatewayegress.venue.protocol.FieldWatch;
@@ -56,6 +57,10 @@ final class OkxRest {
 
     private static EndpointLimit limit(int requests, int seconds) {
         return new EndpointLimit(requests, TimeUnit.SECONDS.toNanos(seconds) + JITTER_NS);
+    }
+
+    Skipping skipping() {
+        return session.skipping();
     }
 
     /** The time of the event that the session is handling. */

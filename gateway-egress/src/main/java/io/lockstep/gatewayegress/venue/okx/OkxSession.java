@@ -175,7 +175,9 @@ public final class OkxSession extends ProtocolSession {
         final String tradeMode = dialect == OkxDialect.SPOT
                 ? mode.spotMode()
                 : MarginModes.name(queries.modes().isIsolated(shard.symbol()));
-        final boolean isPrepared = instrument != null && tradeMode != null;
+        final boolean isPrepared = instrument != null
+                && tradeMode != null
+                && (request.id().isStop() || instrument.code() != InstrumentCodes.NO_CODE);
         final VenueAnswer<VenueOrder> refusal = line.refusal(atNs, life.isUp() && isPrepared, 0);
         if (refusal != null || instrument == null || tradeMode == null) {
             then.accept(refusal);
@@ -202,7 +204,7 @@ public final class OkxSession extends ProtocolSession {
     public void cancel(long atNs, AttemptId id, VenueShard shard, Consumer<VenueAnswer<VenueOrder>> then) {
         at(atNs);
         final InstrumentCodes.Told instrument = codes.find(shard.symbol());
-        if (instrument == null) {
+        if (instrument == null || (!id.isStop() && instrument.code() == InstrumentCodes.NO_CODE)) {
             then.accept(RequestLine.notConnected());
             return;
         }

@@ -10,6 +10,7 @@ import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.protocol.ConditionalOrder;
 import io.lockstep.gatewayegress.venue.protocol.EndReasons;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
+import io.lockstep.gatewayegress.venue.protocol.VenueNumbers;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,9 +80,12 @@ final class OkxStops {
         return new PastOrder(withTerms(read(json, p).stop(), json, p), json.number(p + "cTime"));
     }
 
-    private static VenueOrder withTerms(VenueOrder stop, FlatJson json, String p) {
-        final String trigger = json.optional(p + "ordType").equals("trigger") ? "triggerPx" : "slTriggerPx";
-        return stop.withStop(json.optional(p + "side"), json.optional(p + "sz"), json.optional(p + trigger));
+    private static VenueOrder withTerms(VenueOrder stop, FlatJson json, String p) throws IOException {
+        final String trigger = json.optional(p + "triggerPx").isEmpty() ? "slTriggerPx" : "triggerPx";
+        return stop.withStop(
+                json.optional(p + "side"),
+                VenueNumbers.optional(json, p + "sz"),
+                VenueNumbers.optional(json, p + trigger));
     }
 
     /** An algo order that OKX has accepted, or lists as pending. */

@@ -4,11 +4,15 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import io.lockstep.gatewayingress.feed.protocol.OversizedValues;
 import java.io.IOException;
 import java.io.Reader;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.agrona.collections.IntArrayList;
@@ -31,6 +35,9 @@ public final class FlatJson {
     private static final ThreadLocal<JsonFlattener> FLATTENER = ThreadLocal.withInitial(JsonFlattener::new);
 
     static final String EMPTY_ARRAY = "[]";
+
+    /** Stands for a value that is too long or too deep. */
+    private static final String OVERSIZED = "\uFFFD";
 
     /** In the year 2261: later there are no nanoseconds. */
     private static final long LAST_MS = 9_200_000_000_000L;
@@ -62,6 +69,17 @@ public final class FlatJson {
 
     /** The document, or each element of the array that it is. @throws IOException where it is not JSON, or too much */
     public static List<FlatJson> parse(String text) throws IOException {
+        try {
+            return parseWithinLimits(text);
+        } catch (StreamConstraintsException _) {
+            final byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+            final byte[] cut =
+                    OversizedValues.replace(bytes, bytes.length, JSON.streamReadConstraints(), '"' + OVERSIZED + '"');
+            return parseWithinLimits(new String(cut, StandardCharsets.UTF_8));
+        }
+    }
+
+    private static List<FlatJson> parseWithinLimits(String text) throws IOException {
         final List<FlatJson> documents;
         try (JsonParser parser = JSON.createParser(text)) {
             if (parser.nextToken() != JsonToken.START_ARRAY) {
@@ -125,6 +143,11 @@ public final class FlatJson {
         return all;
     }
 
+    /** As {@link #list}, without the elements for which the reader returns nothing. */
+    public <T> List<T> present(String path, Element<Optional<T>> element) throws IOException {
+        return list(path, element).stream().flatMap(Optional::stream).toList();
+    }
+
     /** The text at a path; empty if there is none. */
     public String optional(String path) {
         return Objects.requireNonNullElse(find(path), "");
@@ -162,7 +185,11 @@ public final class FlatJson {
 
     /** @throws IOException where there is none */
     public String text(String path) throws IOException {
-        return value(require(path));
+        final String text = value(require(path));
+        if (text.equals(OVERSIZED) || text.equals(EMPTY_ARRAY)) {
+            throw new IOException(path + " is too long, or is no text");
+        }
+        return text;
     }
 
     private String value(int index) {

@@ -5,7 +5,6 @@ import io.lockstep.gatewayegress.venue.AccountQueries;
 import io.lockstep.gatewayegress.venue.ListedOrder;
 import io.lockstep.gatewayegress.venue.MarginChange;
 import io.lockstep.gatewayegress.venue.PastOrder;
-import io.lockstep.gatewayegress.venue.Skipping;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
@@ -84,22 +83,12 @@ public abstract class LoggedQueries implements AccountQueries {
 
     @Override
     public final void balances(long atNs, Consumer<VenueAnswer<List<VenueBalance>>> then) {
-        balances(atNs, Skipping.NONE, then);
-    }
-
-    @Override
-    public final void balances(long atNs, Skipping skipping, Consumer<VenueAnswer<List<VenueBalance>>> then) {
-        queries().balances(atNs, skipping, failures.logging(atNs, "balances", then));
+        queries().balances(atNs, failures.logging(atNs, "balances", then));
     }
 
     @Override
     public final void positions(long atNs, Consumer<VenueAnswer<List<VenuePosition>>> then) {
-        positions(atNs, Skipping.NONE, then);
-    }
-
-    @Override
-    public final void positions(long atNs, Skipping skipping, Consumer<VenueAnswer<List<VenuePosition>>> then) {
-        queries().positions(atNs, skipping, failures.logging(atNs, "positions", then));
+        queries().positions(atNs, failures.logging(atNs, "positions", then));
     }
 
     @Override

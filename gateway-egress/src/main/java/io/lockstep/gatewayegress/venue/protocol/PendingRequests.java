@@ -96,7 +96,7 @@ public final class PendingRequests {
             answer = request.reader.read(status, documents);
         } catch (IOException e) {
             anomalies.add(Anomalies.Kind.SENSELESS_ANSWER, "status " + status + ": " + e.getMessage());
-            answer = new VenueAnswer.Unknown<>("invalid response: " + e.getMessage());
+            answer = new VenueAnswer.Unknown<>(VenueAnswer.INVALID + e.getMessage());
         }
         request.then.accept(answer);
     }

@@ -3,6 +3,7 @@ package io.lockstep.gatewayegress.venue.protocol;
 import io.lockstep.codecs.wire.WireKind;
 import io.lockstep.gatewayegress.venue.AccountReview;
 import io.lockstep.gatewayegress.venue.SessionFigures;
+import io.lockstep.gatewayegress.venue.Skipping;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenueSession;
@@ -31,6 +32,7 @@ public abstract class ProtocolSession extends LoggedQueries implements VenueSess
     protected final PendingRequests pending;
     protected final SecondLook secondLook;
     protected final SessionLife life;
+    private final Skipping skipping = new Skipping();
     private final MessageParser messages = new MessageParser();
     private final VenueProtocol protocol;
     private final VenueKey key;
@@ -180,6 +182,16 @@ public abstract class ProtocolSession extends LoggedQueries implements VenueSess
     @Override
     public final void setTakingOver(boolean isTakingOver) {
         budget.setTakingOver(isTakingOver);
+    }
+
+    /** An adapter reads each item of a list through it. */
+    public final Skipping skipping() {
+        return skipping;
+    }
+
+    @Override
+    public final void skipUnreadable(Skipping.Listener listener) {
+        skipping.setListener(listener);
     }
 
     /** What the venue sent that is not in its documents. */

@@ -10,6 +10,8 @@ import java.math.RoundingMode;
 /** Converts the decimal numbers in a venue's account messages. */
 public final class VenueNumbers {
     private static final TextFormat DECIMAL = new TextFormat("-?[0-9]{1,18}(\\.[0-9]{1,30})?");
+    private static final TextFormat OPTIONAL =
+            new TextFormat("(-?[0-9]{1,30}(\\.[0-9]{1,30})?([eE][-+]?[0-9]{1,2})?)?");
     private static final int UNIT_EXPONENT = -8;
 
     private VenueNumbers() {}
@@ -82,6 +84,15 @@ public final class VenueNumbers {
     public static long feeUnits(BigDecimal paid, String asset, VenueShard shard) throws IOException {
         final boolean reducesPosition = shard.isSpot() && asset.equals(shard.baseAsset());
         return units((reducesPosition ? paid.setScale(-UNIT_EXPONENT, RoundingMode.CEILING) : paid).toPlainString());
+    }
+
+    /** The text of a number that the venue leaves out, or empty, if it does not apply. */
+    public static String optional(FlatJson json, String path) throws IOException {
+        final String text = json.optional(path);
+        if (!OPTIONAL.matches(text)) {
+            throw new IOException(path + " is not a number: " + text);
+        }
+        return text;
     }
 
     public static BigDecimal decimal(String text) throws IOException {

@@ -3,7 +3,6 @@ package io.lockstep.gatewayegress.venue.binance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.lockstep.gatewayegress.venue.DamagedItems;
 import io.lockstep.gatewayegress.venue.Skipping;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenuePosition;
@@ -19,11 +18,11 @@ final class BinanceHoldingsTest {
               {"asset":"BTC","free":"1.50000000","locked":"0.25000000"},
               {"asset":"USDT","free":"0.00000000","locked":"0.00000000"}]}\
             """;
-        assertThat(BinanceHoldings.spotBalances(FlatJson.parse(account), Skipping.NONE))
+        assertThat(BinanceHoldings.spotBalances(FlatJson.parse(account), new Skipping()))
                 .containsExactly(
                         new VenueBalance("BTC", 175_000_000, 150_000_000, 7_000_000),
                         new VenueBalance("USDT", 0, 0, 7_000_000));
-        assertThat(BinanceHoldings.spotBalances(FlatJson.parse("{\"balances\":[]}"), Skipping.NONE))
+        assertThat(BinanceHoldings.spotBalances(FlatJson.parse("{\"balances\":[]}"), new Skipping()))
                 .isEmpty();
     }
 
@@ -33,9 +32,9 @@ final class BinanceHoldingsTest {
             [{"accountAlias":"SgsR","asset":"USDT","balance":"-2.5","crossWalletBalance":"23.7",
               "availableBalance":"0","updateTime":9}]\
             """;
-        assertThat(BinanceHoldings.usdmBalances(FlatJson.parse(balances), Skipping.NONE))
+        assertThat(BinanceHoldings.usdmBalances(FlatJson.parse(balances), new Skipping()))
                 .containsExactly(new VenueBalance("USDT", -250_000_000, 0, 9_000_000));
-        assertThat(BinanceHoldings.usdmBalances(FlatJson.parse("[]"), Skipping.NONE))
+        assertThat(BinanceHoldings.usdmBalances(FlatJson.parse("[]"), new Skipping()))
                 .isEmpty();
     }
 
@@ -45,7 +44,7 @@ final class BinanceHoldingsTest {
             [{"symbol":"ADAUSDT","positionSide":"BOTH","positionAmt":"-30","updateTime":9},
              {"symbol":"BTCUSDT","positionSide":"LONG","positionAmt":"0.003"}]\
             """;
-        assertThat(BinanceHoldings.positions(FlatJson.parse(positions), Skipping.NONE))
+        assertThat(BinanceHoldings.positions(FlatJson.parse(positions), new Skipping()))
                 .containsExactly(
                         new VenuePosition("ADAUSDT", VenuePosition.Side.BOTH, -3_000_000_000L, 9_000_000),
                         new VenuePosition("BTCUSDT", VenuePosition.Side.LONG, 300_000, 0));
@@ -68,27 +67,13 @@ final class BinanceHoldingsTest {
             "{\"balances\":[{\"asset\":\"BTC\",\"free\":\"1\"}]}",
             "{\"balances\":[{\"asset\":\"BTC\",\"free\":\"1e5\",\"locked\":\"0\"}]}",
         }) {
-            assertThatThrownBy(() -> BinanceHoldings.spotBalances(FlatJson.parse(account), Skipping.NONE))
+            assertThatThrownBy(() -> BinanceHoldings.spotBalances(FlatJson.parse(account), new Skipping()))
                     .as(account)
                     .isInstanceOf(IOException.class);
         }
         assertThatThrownBy(() -> BinanceHoldings.positions(
                         FlatJson.parse("[{\"symbol\":\"A\",\"positionSide\":\"NEITHER\",\"positionAmt\":\"1\"}]"),
-                        Skipping.NONE))
+                        new Skipping()))
                 .isInstanceOf(IOException.class);
-    }
-
-    @Test
-    void shouldConfineADamagedFieldToItsItem() throws IOException {
-        DamagedItems.check(BinanceHoldings::spotBalances, "{'balances':[ITEMS]}", "asset", "free:1", "locked:2");
-        DamagedItems.check(
-                BinanceHoldings::usdmBalances, "[ITEMS]", "asset", "balance:2", "availableBalance:1", "updateTime:0");
-        DamagedItems.check(
-                BinanceHoldings::positions,
-                "[ITEMS]",
-                "symbol",
-                "positionSide:SHORT",
-                "positionAmt:-1",
-                "updateTime:0");
     }
 }

@@ -12,7 +12,6 @@ import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.codecs.venue.TextIds;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.VenueShard;
-import io.lockstep.gatewayegress.venue.DamagedItems;
 import io.lockstep.gatewayegress.venue.Skipping;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
@@ -26,7 +25,6 @@ import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -63,7 +61,7 @@ final class BybitSessionTest {
     @Test
     void shouldReportFillsOnceAndBeforeTheOrdersEnd() {
         push("order", order("Cancelled", 2));
-        List.of("a", "a", "b").forEach(id -> push("execution", fill(id, "Buy", 0, 0)));
+        List.of("a1", "a1", "b1").forEach(id -> push("execution", fill(id, "Buy", 0, 0)));
         assertThat(venue.events).containsExactly("fill on 0", "fill on 0", "CANCELLED");
     }
 
@@ -77,7 +75,7 @@ final class BybitSessionTest {
     @ParameterizedTest
     @CsvSource({"Funding", "CorporateAction"})
     void shouldNotTakeABookingForAFill(String type) {
-        push("execution", fill("a", "Buy", 0, 0).replace("Trade", type));
+        push("execution", fill("a1", "Buy", 0, 0).replace("Trade", type));
         assertThat(venue.events).containsExactly("booked");
     }
 
@@ -86,8 +84,8 @@ final class BybitSessionTest {
     void shouldRouteAFillToItsPositionInHedgeMode(String side, int closed, int shardId) {
         final VenueShard longSide = shard(1, "BTCUSDT", PositionSide.LONG);
         venue = new ScriptedVenue(longSide, shard(2, "BTCUSDT", PositionSide.SHORT));
-        push("execution", fill("a", side, closed, 0));
-        venue.rest = _ -> list(fill("a", side, closed, 0));
+        push("execution", fill("a1", side, closed, 0));
+        venue.rest = _ -> list(fill("a1", side, closed, 0));
         assertThat(venue.events).containsExactly("fill on " + shardId);
         assertThat(venue.<List<VenueTrade>>value(then -> venue.session.trades(venue.nowNs, longSide, 1, then)))
                 .hasSize(shardId == 1 ? 1 : 0);
@@ -105,18 +103,18 @@ final class BybitSessionTest {
 
     @Test
     void shouldNotReportAnEndBeforeItsFillsAreListed() {
-        venue.rest = target -> list(target.contains("execution") ? fill("a", "Buy", 0, 0) : order("Cancelled", 2));
+        venue.rest = target -> list(target.contains("execution") ? fill("a1", "Buy", 0, 0) : order("Cancelled", 2));
         assertThat(query()).isInstanceOf(VenueAnswer.Unknown.class);
     }
 
     @Test
     void shouldReadAllPagesAndWeeksOldestFirst() {
         venue.rest = target -> target.endsWith("&cursor=1%3A2")
-                ? list(fill("first", "Buy", 0, 1))
-                : list(fill("second", "Buy", 0, 0)).replace("Cursor':''", "Cursor':'1%3A2'");
+                ? list(fill("1st", "Buy", 0, 1))
+                : list(fill("2nd", "Buy", 0, 0)).replace("Cursor':''", "Cursor':'1%3A2'");
         final List<VenueTrade> trades = venue.value(
                 then -> venue.session.trades(venue.nowNs, SHARD, venue.nowNs - TimeUnit.DAYS.toNanos(10), then));
-        assertThat(trades).map(VenueTrade::tradeId).containsExactly(TextIds.number("first"), TextIds.number("second"));
+        assertThat(trades).map(VenueTrade::tradeId).containsExactly(TextIds.number("1st"), TextIds.number("2nd"));
         assertThat(venue.sent).hasSize(4);
     }
 
@@ -157,7 +155,7 @@ final class BybitSessionTest {
     void shouldReadFundingAndTransfersButNotTrades() {
         venue.rest = _ -> list(Stream.of("TRADE", "SETTLEMENT", "TRANSFER_OUT")
                 .map(
-                        "{'id':'%1$s','type':'%1$s','symbol':'BTCUSDT','currency':'USDT','change':'-1','transactionTime':'5'}"
+                        "{'id':'1%1$s','type':'%1$s','symbol':'BTCUSDT','currency':'USDT','change':'-1','transactionTime':'5'}"
                                 ::formatted)
                 .collect(Collectors.joining(",")));
         assertThat(venue.<List<VenueBooking>>value(then -> venue.session.bookings(venue.nowNs, 0, then)))
@@ -220,7 +218,7 @@ final class BybitSessionTest {
         final String body = list("{'coin':[{'coin':'USDT','walletBalance':'10','locked':'4'}]}")
                 .replace('\'', '"');
 
-        assertThat(BybitHoldings.balances(FlatJson.only(FlatJson.parse(body)), BybitDialect.SPOT, Skipping.NONE))
+        assertThat(BybitHoldings.balances(FlatJson.only(FlatJson.parse(body)), BybitDialect.SPOT, new Skipping()))
                 .containsExactly(new VenueBalance("USDT", BigInteger.valueOf(10_00000000), 10_00000000, 4_00000000, 0));
     }
 
@@ -243,35 +241,21 @@ final class BybitSessionTest {
                 .hasSize(1);
     }
 
-    private static String transaction(String type) {
-        return "{'id':'1','type':'" + type + "','currency':'USDT','change':'1','transactionTime':'5'}";
+    @Test
+    void shouldKeepRowsThatShareAnIdApartInAnyOrder() {
+        final String row =
+                "{'id':'7','type':'SETTLEMENT','symbol':'BTCUSDT','currency':'USDT','change':'%s','transactionTime':'5'}";
+        venue.rest = _ -> list(row.formatted("-1.91") + "," + row.formatted("0.64"));
+        final List<VenueBooking> both = venue.value(then -> venue.session.bookings(venue.nowNs, 0, then));
+        venue.rest = _ -> list(row.formatted("0.64"));
+        final List<VenueBooking> second = venue.value(then -> venue.session.bookings(venue.nowNs, 0, then));
+
+        assertThat(both).map(VenueBooking::amountUnits).containsExactly(-191_000_000L, 64_000_000L);
+        assertThat(both).map(VenueBooking::transactionId).doesNotHaveDuplicates();
+        assertThat(second).containsExactly(both.getLast());
     }
 
-    @Test
-    void shouldConfineADamagedFieldToItsBalanceOrPosition() throws IOException {
-        DamagedItems.check(
-                (documents, skipping) ->
-                        BybitHoldings.balances(FlatJson.only(documents), BybitDialect.LINEAR, skipping),
-                list("{'coin':[ITEMS]}"),
-                "coin",
-                "walletBalance:2",
-                "spotBorrow:0",
-                "locked:0",
-                "unrealisedPnl:0",
-                "totalPositionIM:0",
-                "totalOrderIM:0");
-        DamagedItems.check(
-                (documents, skipping) ->
-                        FlatJson.only(documents)
-                                .list("result.list", (json, p) -> BybitHoldings.position(json, p, skipping))
-                                .stream()
-                                .flatMap(Optional::stream)
-                                .toList(),
-                list("ITEMS"),
-                "symbol",
-                "size:1",
-                "side:Sell",
-                "positionIdx:0",
-                "updatedTime:1");
+    private static String transaction(String type) {
+        return "{'id':'1','type':'" + type + "','currency':'USDT','change':'1','transactionTime':'5'}";
     }
 }

@@ -13,15 +13,12 @@ import io.lockstep.codecs.outbox.TimeInForce;
 import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.VenueShard;
-import io.lockstep.gatewayegress.venue.DamagedItems;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueFunding;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.gatewayegress.venue.VenueTransfer;
-import io.lockstep.gatewayegress.venue.protocol.FlatJson;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -409,26 +406,5 @@ final class OkxSessionTest {
                 .isEqualTo(List.of(
                         new VenueFunding("BTC-USDT-SWAP", 9, -50_000_000, 5_000_000, "USDT"),
                         new VenueFunding("BTC-USDT-SWAP", 9, 25_000_000, 5_000_000, "USDT")));
-    }
-
-    @Test
-    void shouldConfineADamagedFieldToItsBalanceOrPosition() throws IOException {
-        DamagedItems.check(
-                (documents, skipping) -> OkxHoldings.balances(FlatJson.only(documents), false, skipping),
-                "{'data':[{'details':[ITEMS]}]}",
-                "ccy",
-                "cashBal:2",
-                "availBal:1",
-                "isoEq:0",
-                "isoUpl:0",
-                "uTime:1");
-        DamagedItems.check(
-                (documents, skipping) -> new MarginModes(_ -> {}).read(FlatJson.only(documents), skipping),
-                "{'data':[ITEMS]}",
-                "instId",
-                "posSide:short",
-                "pos:1",
-                "mgnMode:cross",
-                "uTime:1");
     }
 }

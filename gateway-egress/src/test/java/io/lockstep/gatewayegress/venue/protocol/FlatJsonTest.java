@@ -46,7 +46,9 @@ final class FlatJsonTest {
 
     @Test
     void shouldLeaveNothingOfARejectedDocument() throws IOException {
-        assertThatIOException().isThrownBy(() -> parse("{\"a\":1,\"b\":\"" + "x".repeat(4_097) + "\"}"));
+        assertThatIOException()
+                .isThrownBy(() ->
+                        parse("{\"a\":1,\"b\":\"" + "x".repeat(4_097) + "\"}").text("b"));
         assertThatIOException().isThrownBy(() -> parse("{\"a\":1,\"b\":[2"));
 
         final FlatJson json = parse("{\"n\":-12,\"d\":1.50,\"e\":[],\"t\":true,\"s\":\"a\\nb\"}");

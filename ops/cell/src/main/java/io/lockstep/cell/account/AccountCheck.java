@@ -8,6 +8,7 @@ import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.AccountInspector;
 import io.lockstep.gatewayegress.venue.AccountReview.Terms;
 import io.lockstep.gatewayegress.venue.SessionFigures;
+import io.lockstep.gatewayegress.venue.UnreadableItem;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
 import io.lockstep.gatewayegress.venue.VenueOrder;
@@ -16,13 +17,17 @@ import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
+import io.lockstep.gatewayingress.feed.Refusals;
+import io.lockstep.gatewayingress.feed.protocol.RulesException;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** Checks an account: connectivity, then its settings, then whether the cell's shards can trade on it. */
@@ -36,6 +41,8 @@ final class AccountCheck implements AutoCloseable {
     private final AccountReport report;
     private final BlockingSession client;
     private final AccountInspector inspector;
+    private final Set<Integer> refused = new HashSet<>();
+    private final Set<UnreadableItem> skipped = new HashSet<>();
 
     AccountCheck(GatewayConfig config, GatewayConfig.Account account, CellConfig cell, AccountReport report)
             throws IOException {
@@ -62,13 +69,14 @@ final class AccountCheck implements AutoCloseable {
             report.problem("the cell has no shard for account " + account.id()
                     + ": add one, or name the cell's file with --cell");
         }
-        final List<FeedInstrument> instruments = inspector.rules(wanted(shards));
+        final List<FeedInstrument> instruments = rules(wanted(shards));
         final List<VenueShard> venueShards = new ArrayList<>();
         for (final CellConfig.Shard shard : shards) {
             instruments.stream()
                     .filter(each -> each.instrumentId() == shard.instrumentId())
                     .forEach(each -> venueShards.add(venueShard(account, shard, each)));
         }
+        client.skipUnreadable((item, cause) -> onSkipped(item, cause, venueShards));
         client.connect(venueShards);
         checkSession();
         final SettingsCheck settings = new SettingsCheck(client, inspector, report);
@@ -82,7 +90,37 @@ final class AccountCheck implements AutoCloseable {
                 "funding and transfers",
                 (session, nowNs, then) -> session.bookings(nowNs, nowNs - TimeUnit.HOURS.toNanos(1), then));
         for (final CellConfig.Shard shard : shards) {
-            checkShard(shard, instruments, placesOrder);
+            if (!refused.contains(shard.instrumentId())) {
+                checkShard(shard, instruments, placesOrder);
+            }
+        }
+    }
+
+    /** One instrument's unusable rules fail the request for all, which is then repeated for each half. */
+    private List<FeedInstrument> rules(List<InstrumentKey> wanted) throws IOException {
+        try {
+            return inspector.rules(wanted);
+        } catch (RulesException e) {
+            if (wanted.isEmpty()) {
+                throw e;
+            } else if (wanted.size() == 1) {
+                refused.add(wanted.getFirst().instrumentId());
+                report.problem(Refusals.PREFIX + e.getMessage());
+                return List.of();
+            }
+        }
+        final List<FeedInstrument> found = new ArrayList<>(rules(wanted.subList(0, wanted.size() / 2)));
+        found.addAll(rules(wanted.subList(wanted.size() / 2, wanted.size())));
+        return found;
+    }
+
+    private void onSkipped(UnreadableItem item, String cause, List<VenueShard> shards) {
+        if (!skipped.add(item)) {
+            return;
+        } else if (item.affectsAny(shards)) {
+            report.problem("the venue lists " + item + ", which would stop entries: " + cause);
+        } else {
+            report.warning("the venue lists " + item + ", which no shard uses: " + cause);
         }
     }
 

@@ -77,7 +77,7 @@ final class HedgeOrders {
         final Shard shard = leg.shard();
         final boolean reduces = lots <= leg.freeLots(side);
         final NotSentCause cause = NotSentCause.of(shard.account().notSentCode());
-        if (cause != NotSentCause.UNKNOWN && !(reduces && cause == NotSentCause.DISK_FULL)) {
+        if (cause != NotSentCause.UNKNOWN && !(reduces && cause == NotSentCause.EXITS_ONLY)) {
             return cause.reason();
         }
         final RejectReason reason =

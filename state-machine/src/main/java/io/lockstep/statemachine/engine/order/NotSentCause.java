@@ -18,7 +18,7 @@ public enum NotSentCause {
     NOT_READY(15, "the gateway had not yet loaded the instrument"),
     KILL_FILE(16, "a kill file stopped it"),
     GATE_CLOSED(17, "the gateway's last check was breached"),
-    DISK_FULL(18, "the gateway's disk was nearly full"),
+    EXITS_ONLY(18, "the gateway sent only exits: its disk was nearly full, or account data was unreadable"),
     FIRM_BUDGET(19, "the gateway found the firm's budget expired or used up"),
     FUNDS(20, "the venue reports too little available balance; other orders there may lock it"),
     BACKSTOP(21, "the engine withdrew it while it waited for the cancellation of a backstop");
@@ -64,7 +64,7 @@ public enum NotSentCause {
             case DISCONNECTED, ABSENT -> RejectReason.VENUE_UNREACHABLE;
             case DEADLINE_PASSED, BACKSTOP -> RejectReason.SEND_DEADLINE;
             case LEASE_CHANGED, SHUTDOWN, NOT_READY -> RejectReason.GATEWAY_FAILOVER;
-            case KILL_FILE, GATE_CLOSED, DISK_FULL -> RejectReason.GATEWAY_BLOCKED;
+            case KILL_FILE, GATE_CLOSED, EXITS_ONLY -> RejectReason.GATEWAY_BLOCKED;
             case FUNDS -> RejectReason.BALANCE;
             case FIRM_BUDGET -> RejectReason.FIRM_EXPOSURE;
         };
