@@ -22,8 +22,14 @@ import java.util.TreeMap;
 
 /** Converts the stake of an included strategy to quantities, at the current price of its first leg. */
 record StakeSizing(Commands commands) {
-    /** @param lot in coins, and the price is that of one coin */
-    record Leg(String name, BigDecimal lot, long stepLots, BigDecimal price) {
+    /** The engine counts a position in 10^-8 of the base asset, in 63 bits. */
+    private static final BigDecimal MAX_POSITION = BigDecimal.valueOf(92_000_000_000L);
+
+    /**
+     * @param lot in coins, and the price is that of one coin
+     * @param multiple the coins in one of the base asset, such as 1,000 for 1000PEPE
+     */
+    record Leg(String name, BigDecimal lot, long stepLots, BigDecimal price, long multiple) {
         BigDecimal step() {
             return lot.multiply(BigDecimal.valueOf(stepLots));
         }
@@ -58,6 +64,16 @@ record StakeSizing(Commands commands) {
                     + minStake.setScale(0, RoundingMode.UP) + " for the quantity step of " + coarsest.name()
                     + ", but is " + stake.toPlainString() + ". Raise it in trading.strategies, and run lockstep apply");
         }
+        final Leg smallest = Collections.min(legs, Comparator.comparingLong(Leg::multiple));
+        final BigDecimal maxStake = MAX_POSITION
+                .multiply(BigDecimal.valueOf(smallest.multiple()))
+                .multiply(legs.getFirst().price());
+        if (stake.compareTo(maxStake) > 0) {
+            throw new IOException("the stake of " + strategy + " must be at most "
+                    + maxStake.setScale(0, RoundingMode.DOWN) + " for the limit of 92 billion coins on "
+                    + smallest.name()
+                    + ", but is " + stake.toPlainString() + ". Lower it in trading.strategies, and run lockstep apply");
+        }
         return stake.divideToIntegralValue(minStake)
                 .multiply(coarsest.step())
                 .divideToIntegralValue(legs.getFirst().lot())
@@ -78,15 +94,14 @@ record StakeSizing(Commands commands) {
                 .orElseThrow(
                         () -> new IOException("a stake needs a newer behaviour level: run lockstep command upgrade"));
         if (status.askTicks() > 0) {
+            final long multiple = Coin.of(shard.baseAsset()).multiple();
             return Optional.of(new Leg(
                     shard.name(),
                     lot(shard),
                     status.stepLots(),
                     new BigDecimal(shard.prices().number(status.askTicks()))
-                            .divide(
-                                    BigDecimal.valueOf(
-                                            Coin.of(shard.baseAsset()).multiple()),
-                                    MathContext.DECIMAL128)));
+                            .divide(BigDecimal.valueOf(multiple), MathContext.DECIMAL128),
+                    multiple));
         }
         return Optional.empty();
     }

@@ -221,11 +221,22 @@ final class SeveralExchangesTest {
     void shouldRoundAStakeDownToTheCoarserStep() throws IOException {
         final BigDecimal price = BigDecimal.valueOf(60_000);
         final List<StakeSizing.Leg> legs = List.of(
-                new StakeSizing.Leg("fine", new BigDecimal("0.0001"), 1, price),
-                new StakeSizing.Leg("coarse", new BigDecimal("0.00001"), 100, price));
+                new StakeSizing.Leg("fine", new BigDecimal("0.0001"), 1, price, 1),
+                new StakeSizing.Leg("coarse", new BigDecimal("0.00001"), 100, price, 1));
         assertThat(StakeSizing.lots("a", BigDecimal.valueOf(2_500), 1, legs)).isEqualTo(410);
         assertThatThrownBy(() -> StakeSizing.lots("a", BigDecimal.valueOf(200), 4, legs))
                 .hasMessageContaining("at least 240 for the quantity step of coarse");
+    }
+
+    @Test
+    void shouldRejectAStakeBeyondTheLargestPosition() throws IOException {
+        final BigDecimal price = new BigDecimal("0.00001");
+        final List<StakeSizing.Leg> legs = List.of(
+                new StakeSizing.Leg("1000PEPE", new BigDecimal("1000"), 1, price, 1_000),
+                new StakeSizing.Leg("PEPE", new BigDecimal("1000000"), 1, price, 1));
+        assertThat(StakeSizing.lots("a", BigDecimal.valueOf(920_000), 1, legs)).isEqualTo(92_000_000);
+        assertThatThrownBy(() -> StakeSizing.lots("a", BigDecimal.valueOf(920_001), 1, legs))
+                .hasMessageContaining("at most 920000 for the limit of 92 billion coins on PEPE");
     }
 
     @Test
