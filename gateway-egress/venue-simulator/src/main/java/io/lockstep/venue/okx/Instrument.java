@@ -88,6 +88,11 @@ record Instrument(Listing listing, String instId, int contractExponent) {
         return Decimals.shortest(lots, listing.rules().quantityExponent() - contractExponent, 0);
     }
 
+    /** A quantity in the base asset. A volume can exceed the range of money. */
+    String coins(long lots) {
+        return Decimals.shortest(lots, listing.rules().quantityExponent(), 0);
+    }
+
     /** What a contract stands for. */
     String contractValue() {
         return Decimals.shortest(1, contractExponent, 0);

@@ -76,7 +76,7 @@ final class MarketRows {
         final Level ask = venue.book(listing).best(OrderSide.SELL);
         final Level bid = venue.book(listing).best(OrderSide.BUY);
         final String open = instrument.price(day.openTicks());
-        final String base = OrderRows.money(listing.baseUnits(day.lots()));
+        final String base = instrument.coins(day.lots());
         return new Row()
                 .put("instType", instrument.instType())
                 .put("instId", instrument.instId())

@@ -6,7 +6,6 @@ import io.lockstep.venue.exchange.book.MarketTape;
 import io.lockstep.venue.exchange.book.PaperBook;
 import io.lockstep.venue.exchange.common.Json;
 import io.lockstep.venue.exchange.common.Refusal;
-import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.face.Args;
 import io.lockstep.venue.face.Row;
 import java.util.List;
@@ -126,7 +125,6 @@ final class PublicApi {
     }
 
     private Json.Body candle(Instrument instrument, Candle candle) {
-        final Listing listing = instrument.listing();
         final boolean isOver = candle.closeMs() < venue.time().epochMs();
         final List<String> values = List.of(
                 Long.toString(candle.openMs()),
@@ -135,7 +133,7 @@ final class PublicApi {
                 instrument.price(candle.lowTicks()),
                 instrument.price(candle.closeTicks()),
                 instrument.size(candle.lots()),
-                OrderRows.money(listing.baseUnits(candle.lots())),
+                instrument.coins(candle.lots()),
                 OrderRows.money(candle.quoteUnits()),
                 isOver ? "1" : "0");
         return Row.texts(values);
