@@ -45,6 +45,12 @@ public record Installation(Path home, List<String> prefix) {
         return Shell.withTimeout(Duration.ofMinutes(5)).require(command(folder, List.of(arguments)));
     }
 
+    /** From release 0.7.0. */
+    boolean hasExtremeInstruments() {
+        return Files.exists(
+                home.resolve("gateway-ingress/src/main/java/io/lockstep/gatewayingress/feed/SyntheticCoin.java"));
+    }
+
     /** From release 0.6.0. */
     boolean hasHedgedPositions() {
         return Files.exists(home.resolve("ops/docs/trading/hedging.md"));

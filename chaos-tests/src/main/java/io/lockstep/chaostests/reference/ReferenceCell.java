@@ -62,10 +62,6 @@ public final class ReferenceCell {
             }]
             """;
 
-    /** Slow, because all processes share one machine. The market maker sells the wallet's coin. */
-    private static final String MARKET =
-            "venue { source = \"synthetic:SOLUSDT,XRPUSDT\", speed = \"0.25\", balances.BTC = \"1\" }";
-
     /** Describes the process {@code lockstep ARGUMENTS}, without starting it. */
     @FunctionalInterface
     public interface Processes {
@@ -76,6 +72,7 @@ public final class ReferenceCell {
     private final Path file;
     private final Installation installation;
     private final Place place;
+    private final ReferenceCoins coins;
 
     /**
      * Creates the cell's files. Nothing runs afterwards.
@@ -100,6 +97,7 @@ public final class ReferenceCell {
         file = folder.resolve("lockstep.conf");
         this.installation = installation;
         this.place = place;
+        coins = ReferenceCoins.of(installation);
         Files.writeString(folder.resolve("rotation.py"), resource("rotation.py"));
         buildJar("Leveraged");
     }
@@ -128,7 +126,8 @@ public final class ReferenceCell {
                 "--base-port=" + basePort);
         append("trading.exchange = \"binance:" + venue + '"'); // init would contact an address in its option
         append(features(basePort, venue));
-        append(MARKET);
+        // Slow, because all processes share one machine. The market maker sells the wallet's coin.
+        append("venue { source = \"%s\", speed = \"0.25\", balances.BTC = \"1\" }".formatted(coins.source()));
         append(Harness.REFERENCE.text());
         if (installation.hasHedgedPositions()) {
             addSecondExchange(venue);
@@ -168,13 +167,14 @@ public final class ReferenceCell {
         final VenueAccess key = VenueAccess.in(folder.resolve("keys"), VenueRegistry.DEFAULT);
         return """
             trading.strategies.leveraged {
-              jar = "Leveraged.jar", pairs = ["BTC/USDT:USDT", "ETH/USDT:USDT", "ETH/USDT"], parameters.capital = 15000
+              jar = "Leveraged.jar", pairs = ["BTC/USDT:USDT", "ETH/USDT:USDT", "ETH/USDT"%s], parameters.capital = 15000
             }
             deployment.connectors = ["127.0.0.1:%d"]
             connect.notify.heartbeat.url = "%s/api/v3/ping"
             gateway.%s
             venue.%s
             """.formatted(
+                        coins.perpetuals(),
                         basePort + portOffset(ProcessKind.CONNECT, 1),
                         venue,
                         key.gatewaySetting(ACCOUNTS),
@@ -327,9 +327,9 @@ public final class ReferenceCell {
         Files.writeString(file, "\n" + lines + "\n", StandardOpenOption.APPEND);
     }
 
-    private static String resource(String name) throws IOException {
+    private String resource(String name) throws IOException {
         try (InputStream in = Objects.requireNonNull(ReferenceCell.class.getResourceAsStream(name), name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            return coins.fillIn(new String(in.readAllBytes(), StandardCharsets.UTF_8));
         }
     }
 }

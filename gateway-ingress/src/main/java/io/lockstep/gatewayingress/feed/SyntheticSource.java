@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 
 /** The source {@code synthetic}: a generated market in the wire format of {@link VenueRegistry#DEFAULT}. It has BTCUSDT and ETHUSDT;
- * {@code synthetic:SOLUSDT,XRPUSDT} adds the symbols that the methods call {@code extra}. */
+ * {@code synthetic:SOLUSDT,XRPUSDT} adds the symbols that the methods call {@code extra}, each optionally a {@link SyntheticCoin}. */
 public interface SyntheticSource {
     String NAME = "synthetic";
     int MAX_EXTRA = 200;
@@ -35,14 +35,14 @@ public interface SyntheticSource {
         final List<String> symbols = source.equals(NAME)
                 ? List.of()
                 : List.of(source.substring(NAME.length() + 1).split(",", -1));
-        if (symbols.size() > MAX_EXTRA || !symbols.stream().allMatch(symbol -> symbol.matches("[A-Z0-9]{1,8}USDT"))) {
+        if (symbols.size() > MAX_EXTRA || !symbols.stream().allMatch(SyntheticCoin::isValid)) {
             throw new IllegalArgumentException("the synthetic market takes up to " + MAX_EXTRA
                     + " symbols of the form SOLUSDT, but the source is \"" + source + "\"");
         }
         final Set<String> standard = load().symbols(List.of());
         return symbols.stream()
                 .distinct()
-                .filter(symbol -> !standard.contains(symbol))
+                .filter(symbol -> !standard.contains(SyntheticCoin.symbol(symbol)))
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FrameSource;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
+import io.lockstep.gatewayingress.feed.SyntheticCoin;
 import io.lockstep.gatewayingress.feed.SyntheticSource;
 import io.lockstep.gatewayingress.feed.binance.synthetic.SyntheticMarket;
 import java.io.IOException;
@@ -17,7 +18,7 @@ public final class BinanceSyntheticSource implements SyntheticSource {
     @Override
     public Set<String> symbols(List<String> extra) {
         final Set<String> symbols = new LinkedHashSet<>(BuiltInExchangeInfo.SYMBOLS);
-        symbols.addAll(extra);
+        extra.forEach(entry -> symbols.add(SyntheticCoin.symbol(entry)));
         return symbols;
     }
 

@@ -1,6 +1,7 @@
 package io.lockstep.gatewayingress.feed.binance;
 
 import io.lockstep.codecs.log.Venue;
+import io.lockstep.gatewayingress.feed.SyntheticCoin;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -29,14 +30,33 @@ public final class BuiltInExchangeInfo {
         };
     }
 
-    /** The body with further USDT symbols, which have the rules of its last one, ETHUSDT. */
+    /** The body with further USDT symbols, which have the rules of its last one, ETHUSDT, unless they state their own. */
     public static byte[] body(Venue venue, List<String> extra) {
         final String body = new String(body(venue), StandardCharsets.UTF_8);
         final int end = body.lastIndexOf(']');
         final String last = body.substring(body.lastIndexOf('{', body.indexOf("ETHUSDT")), end);
         final StringBuilder text = new StringBuilder(body.substring(0, end));
-        extra.forEach(symbol -> text.append(',').append(last.replace("\"ETH", '"' + symbol.replaceFirst("USDT$", ""))));
+        for (final String entry : extra) {
+            final String named =
+                    last.replace("\"ETH", '"' + SyntheticCoin.symbol(entry).replaceFirst("USDT$", ""));
+            text.append(',')
+                    .append(SyntheticCoin.of(entry)
+                            .map(coin -> withRules(named, coin))
+                            .orElse(named));
+        }
         return text.append(body, end, body.length()).toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static String withRules(String entry, SyntheticCoin coin) {
+        return entry.replaceAll("(?<=\"tickSize\": \")[0-9.]+", coin.tick().toPlainString())
+                .replaceAll("(?<=\"(stepSize|minQty)\": \")[0-9.]+", coin.step().toPlainString())
+                .replaceAll("(?<=\"maxQty\": \")[0-9.]+", coin.maxQuantity().toPlainString())
+                .replaceAll(
+                        "(?<=\"pricePrecision\": )[0-9]+",
+                        Integer.toString(coin.tick().scale()))
+                .replaceAll(
+                        "(?<=\"quantityPrecision\": )[0-9]+",
+                        Integer.toString(coin.step().scale()));
     }
 
     private static byte[] resource(String name) {

@@ -4,6 +4,7 @@ import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FrameKind;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
+import io.lockstep.gatewayingress.feed.SyntheticCoin;
 import io.lockstep.gatewayingress.feed.SyntheticSource;
 import io.lockstep.gatewayingress.feed.binance.BuiltInExchangeInfo;
 import io.lockstep.gatewayingress.feed.binance.ExchangeInfo;
@@ -48,8 +49,8 @@ public final class SyntheticMarket implements SyntheticSource.Frames {
     private static final int[] SHARES = {18, 14, 40, 28};
 
     private static final int[] COINS = {FairPrices.BTC, FairPrices.ETH, FairPrices.BTC, FairPrices.ETH};
-    /** By key: 60,000 and 3,000 USDT. */
-    private static final long[] BASE_TICKS = {6_000_000, 300_000, 6_000_000, 300_000};
+    /** By coin: 60,000 and 3,000 USDT. */
+    private static final long[] BASE_TICKS = {6_000_000, 300_000};
 
     /** Each market of a further coin adds this share of events. It starts at the price of ETH. */
     private static final int EXTRA_SHARE = 5;
@@ -104,8 +105,7 @@ public final class SyntheticMarket implements SyntheticSource.Frames {
         for (final FeedInstrument instrument : instruments()) {
             final int key = instrument.instrumentId();
             final int coin = key < COINS.length ? COINS[key] : key / 2;
-            desks.add(new SyntheticDesk(
-                    instrument, coin, BASE_TICKS[Math.min(key, BASE_TICKS.length - 1)], random.split(), out));
+            desks.add(new SyntheticDesk(instrument, coin, baseTicks(instrument, coin), random.split(), out));
         }
         // Of their own, so that the rest of the market does not depend on them.
         final SplitMix fundingRandom = new SplitMix(~seed);
@@ -122,6 +122,16 @@ public final class SyntheticMarket implements SyntheticSource.Frames {
         pending.add(desks.getLast().pending(Topic.EXCHANGE_INFO));
     }
 
+    private long baseTicks(FeedInstrument instrument, int coin) {
+        return coin < FairPrices.COINS
+                ? BASE_TICKS[coin]
+                : SyntheticCoin.of(extra.get(coin - FairPrices.COINS))
+                        .map(own -> own.price()
+                                .scaleByPowerOfTen(-instrument.priceExponent())
+                                .longValue())
+                        .orElse(BASE_TICKS[FairPrices.ETH]);
+    }
+
     public static SyntheticSource.Exchanges exchanges(long pricesSeed) {
         final FairPrices common = new FairPrices(pricesSeed);
         return (number, extra, seed, startNs) ->
@@ -136,7 +146,8 @@ public final class SyntheticMarket implements SyntheticSource.Frames {
     /** In the order of their keys. */
     private List<FeedInstrument> instruments() {
         final List<InstrumentKey> keys = new ArrayList<>(KEYS);
-        for (final String symbol : extra) {
+        for (final String entry : extra) {
+            final String symbol = SyntheticCoin.symbol(entry);
             keys.add(new InstrumentKey(keys.size(), Venue.BINANCE_SPOT, symbol));
             keys.add(new InstrumentKey(keys.size(), Venue.BINANCE_USDM, symbol));
         }

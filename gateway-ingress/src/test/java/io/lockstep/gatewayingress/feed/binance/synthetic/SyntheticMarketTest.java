@@ -9,14 +9,18 @@ import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.BookCheck;
 import io.lockstep.gatewayingress.feed.BuiltInInstruments;
+import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FeedTerms;
 import io.lockstep.gatewayingress.feed.FrameKind;
+import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.gatewayingress.feed.MarketData;
+import io.lockstep.gatewayingress.feed.SyntheticSource;
 import io.lockstep.gatewayingress.feed.binance.BinanceProtocol;
 import io.lockstep.gatewayingress.feed.binance.BuiltInExchangeInfo;
 import io.lockstep.gatewayingress.feed.protocol.BookStatus;
 import io.lockstep.gatewayingress.feed.protocol.FeedCounters;
 import io.lockstep.gatewayingress.feed.protocol.FeedSettings;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -43,8 +47,11 @@ class SyntheticMarketTest {
     }
 
     private static BinanceProtocol protocol(MarketData out) {
-        final BinanceProtocol protocol =
-                new BinanceProtocol(BuiltInInstruments.all(), FeedSettings.STANDARD, out, id -> {});
+        return protocol(BuiltInInstruments.all(), out);
+    }
+
+    private static BinanceProtocol protocol(List<FeedInstrument> instruments, MarketData out) {
+        final BinanceProtocol protocol = new BinanceProtocol(instruments, FeedSettings.STANDARD, out, id -> {});
         protocol.onConnected(Venue.BINANCE_SPOT, START_NS);
         protocol.onConnected(Venue.BINANCE_USDM, START_NS);
         return protocol;
@@ -256,6 +263,25 @@ class SyntheticMarketTest {
         assertThat(rangeTicks).isBetween(6_000_000L / 500, 6_000_000L / 20);
         final long basisTicks = usdm.bids.lastKey() - spot.bids.lastKey();
         assertThat(Math.abs(basisTicks)).isLessThan(6_000_000L / 2_000);
+    }
+
+    @Test
+    void shouldGiveACoinItsOwnPriceAndRules() throws IOException {
+        final List<String> extra = SyntheticSource.extra("synthetic:1000SATSUSDT@0.00002/0.00000001/1/60000000000");
+        final List<FeedInstrument> instruments = SyntheticSource.load()
+                .rules(
+                        extra,
+                        List.of(
+                                new InstrumentKey(4, Venue.BINANCE_SPOT, "1000SATSUSDT"),
+                                new InstrumentKey(5, Venue.BINANCE_USDM, "1000SATSUSDT")));
+        final BookCheck check = new BookCheck();
+        play(new SyntheticMarket(8, START_NS, 100, extra), protocol(instruments, check), 20_000);
+
+        assertThat(instruments).hasSize(2).allSatisfy(each -> {
+            assertThat(each.priceExponent()).isEqualTo(-8);
+            assertThat(each.maxQuantityLots()).isEqualTo(60_000_000_000L);
+            assertThat(check.of(each.instrumentId()).highestTradeTicks).isCloseTo(2_000, withinPercentage(3));
+        });
     }
 
     @ParameterizedTest
