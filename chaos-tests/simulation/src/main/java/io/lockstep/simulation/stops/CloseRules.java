@@ -62,6 +62,9 @@ final class CloseRules {
     /** The owners whose own orders have filled since the last review. */
     private final Set<Holding> traders = new HashSet<>();
 
+    /** The positions whose stop has gone without an operator's command. A later cancel-all does not undo their close. */
+    private final Set<Holding> withoutOwnStop = new HashSet<>();
+
     CloseRules(CellRecord cell) {
         this.cell = cell;
     }
@@ -138,6 +141,11 @@ final class CloseRules {
         closes.removeIf(each -> each.holding.shard == shard && isFinished(each, listed));
         for (Holding holding : shard.holdings) {
             final int side = Long.signum(shard.inSteps(holding.lots()));
+            if (side == 0 || holding.hasArmedStop()) {
+                withoutOwnStop.remove(holding);
+            } else if (holding.hadStop) {
+                withoutOwnStop.add(holding);
+            }
             final int before = Objects.requireNonNullElse(sides.put(holding, isLeaving(holding) ? 0 : side), 0);
             if (!traders.remove(holding) && before != 0 && side == 0 && !holding.isOperator()) {
                 end(holding, before);
@@ -152,7 +160,7 @@ final class CloseRules {
     /** A portfolio that is itself closing or reversing its position, or has only a remainder, keeps the target of its next trade. */
     private boolean isLeaving(Holding holding) {
         return holding.isPortfolio
-                && ((holding.hadStop && !holding.hasArmedStop())
+                && (withoutOwnStop.contains(holding)
                         || holding.isTooSmall(holding.exitSide())
                         || holding.dueLots(holding.exitSide()) > 0
                         || closes.stream().anyMatch(each -> each.holding == holding));
