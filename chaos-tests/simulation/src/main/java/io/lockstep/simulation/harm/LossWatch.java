@@ -131,7 +131,8 @@ final class LossWatch {
                 ? loss.max + ROUNDING_UNITS < maxUnits
                 : misses > (loss.min == loss.max ? 0 : ESTIMATE_REVIEWS)) {
             evidence.observer()
-                    .onNote("the cell counts a PnL of " + new Portfolio(step.state()).profitUnits(scope, true) + " from "
+                    .onNote("the cell counts a PnL of " + new Portfolio(step.state()).profitUnits(scope, true)
+                            + " from "
                             + scope.dayStartUnits() + " and a peak of " + scope.peakUnits() + "; the truth is "
                             + pnl(scope, step.state()) + " from " + baselines.get(new Key(scope.kind(), scope.id())));
             evidence.fail(

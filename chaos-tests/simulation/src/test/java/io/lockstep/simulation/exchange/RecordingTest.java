@@ -18,7 +18,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -114,11 +116,24 @@ final class RecordingTest {
         }
     }
 
-    /** What a feed tells, but for the state of its connections. */
+    /**
+     * A feed's inputs, without the state of its connections. USD-M's trades and mark prices have their own connection, and a live feed drops
+     * them until the connection of the books is up too. So they count only after the instrument's first quote.
+     */
     private static MarketData inputs(List<String> told) {
+        final Set<Object> quoted = new HashSet<>();
         return (MarketData) Proxy.newProxyInstance(
                 MarketData.class.getClassLoader(), new Class<?>[] {MarketData.class}, (_, method, values) -> {
-                    if (!method.getName().equals("feedState")) {
+                    final boolean counts = switch (method.getName()) {
+                        case "feedState" -> false;
+                        case "trade", "mark" -> quoted.contains(values[1]);
+                        case "bestQuote" -> {
+                            quoted.add(values[1]);
+                            yield true;
+                        }
+                        default -> true;
+                    };
+                    if (counts) {
                         told.add(method.getName() + Arrays.toString(values));
                     }
                     return null;
