@@ -229,7 +229,7 @@ final class UnreadableItemsTest {
     }
 
     /** A list by the paths of its requests, and the fields with a row's amount or id at the three exchanges. */
-    private enum Listed {
+    enum Listed {
         HOLDINGS(
                 "account\\?|balance|position(Risk|s|/list\\?category=linear&limit)",
                 "free cashBal walletBalance positionAmt pos size"),
