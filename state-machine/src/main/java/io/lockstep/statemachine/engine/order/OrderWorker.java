@@ -172,7 +172,8 @@ public final class OrderWorker {
 
     private void slice(SyntheticOrder order) {
         final long share = risk.withSmallRemainder(order, order.nextSlice());
-        order.slicesLeft--;
+        // An order without slices gets here too, if it became an entry while the timer of a resting exit ran.
+        order.slicesLeft = Math.max(0, order.slicesLeft - 1);
         if (order.slicesLeft > 0) {
             final long intervalNs = order.terms.durationNs / order.terms.slices;
             order.sliceTimerId = timers.schedule(clock.nowNs() + intervalNs, TimerKind.ORDER_SLICE, order.orderId);
