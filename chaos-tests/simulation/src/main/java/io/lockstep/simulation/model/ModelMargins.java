@@ -98,10 +98,17 @@ public final class ModelMargins {
     }
 
     private @Nullable BigInteger worth(ModelShard shard, BigInteger units) {
+        return worth(shard, units, shard.instrument.valuationTicks(world.nowNs));
+    }
+
+    private @Nullable BigInteger lastWorth(ModelShard shard, BigInteger units) {
+        return worth(shard, units, shard.instrument.lastTicks(world.nowNs));
+    }
+
+    private static @Nullable BigInteger worth(ModelShard shard, BigInteger units, long ticks) {
         if (units.signum() == 0) {
             return BigInteger.ZERO;
         }
-        final long ticks = shard.instrument.valuationTicks(world.nowNs);
         final BigInteger value = ticks == 0 || !Amounts.fits(units) ? null : shard.instrument.value(ticks, units);
         return value == null ? null : known(value.abs());
     }
@@ -133,7 +140,7 @@ public final class ModelMargins {
         final BigInteger cost = flips && shard.marginMode == MarginMode.ISOLATED
                 ? known(shard.instrument.value(mark, units))
                 : sum(world.cost(shard), known(shard.instrument.value(mark, added)));
-        return cost == null ? null : nearestDistance(shard, units, cost);
+        return cost == null || behind(shard, cost, false) == null ? null : nearestDistance(shard, units, cost);
     }
 
     /** The distance that the guard of hedged positions and the margin warning use. */
@@ -176,7 +183,7 @@ public final class ModelMargins {
 
     /** A priced position's value, negative if it is owed, less the part that its tier's rate keeps. */
     private BigInteger netValue(ModelShard shard, BigInteger units) {
-        final BigInteger worth = requireNonNull(worth(shard, units));
+        final BigInteger worth = requireNonNull(lastWorth(shard, units));
         final BigInteger whole = units.signum() > 0 != shard.instrument.isInverse() ? PPM : PPM.negate();
         return worth.multiply(whole.subtract(whole(tier(shard, units, worth).ratePpm())))
                 .divide(PPM);
@@ -222,17 +229,22 @@ public final class ModelMargins {
                 : spare.multiply(PPM).divide(PPM.add(whole(tier.ratePpm())));
     }
 
-    /** Of an isolated position its entry over its leverage; of a cross one the wallet and what the other ones can spare. */
-    private @Nullable BigInteger behind(ModelShard of, BigInteger cost, boolean withoutIsolated) {
+    /**
+     * Of an isolated position its entry over its leverage; of a cross one the wallet and what the other ones can spare.
+     *
+     * @param isForGuard whether the margin of isolated positions is left out, and a position without prices counts at its last one
+     */
+    private @Nullable BigInteger behind(ModelShard of, BigInteger cost, boolean isForGuard) {
         if (of.marginMode == MarginMode.ISOLATED) {
             return cost.abs().divide(whole(of.leverage));
         }
         BigInteger behind = wallet(of);
         for (ModelShard shard : beside(of)) {
             if (shard != of && shard.marginMode == MarginMode.CROSS) {
-                behind = sum(behind, world.values.unrealised(shard));
-                behind = sum(behind, negated(maintenance(shard)));
-            } else if (shard != of && withoutIsolated) {
+                final BigInteger worth = isForGuard ? lastWorth(shard, world.position(shard)) : worth(shard);
+                behind = sum(behind, world.values.unrealised(shard, isForGuard ? Values.LAST : Values.FRESH));
+                behind = sum(behind, negated(maintenance(shard, worth)));
+            } else if (shard != of && isForGuard) {
                 behind = sum(
                         behind,
                         world.cost(shard).abs().divide(whole(shard.leverage)).negate());
@@ -243,7 +255,10 @@ public final class ModelMargins {
 
     /** What a position must keep. */
     public @Nullable BigInteger maintenance(ModelShard shard) {
-        final BigInteger worth = worth(shard);
+        return maintenance(shard, worth(shard));
+    }
+
+    private @Nullable BigInteger maintenance(ModelShard shard, @Nullable BigInteger worth) {
         if (worth == null) {
             return null;
         }

@@ -260,7 +260,8 @@ final class Values {
         return unrealised(shard, FRESH);
     }
 
-    private @Nullable BigInteger unrealised(ModelShard shard, Prices prices) {
+    @Nullable
+    BigInteger unrealised(ModelShard shard, Prices prices) {
         final BigInteger units = world.position(shard);
         if (units.signum() == 0) {
             return BigInteger.ZERO;

@@ -65,19 +65,34 @@ public final class Margins {
     }
 
     private WalletSums newSums(ShardSum.Filter wallet) {
-        final ShardSum.Term crossProfit = shard -> isIn(MarginMode.CROSS, shard) ? valuation.unrealised(shard) : 0;
-        final ShardSum.Term crossMaintenance = shard -> isIn(MarginMode.CROSS, shard) ? -maintenanceUnits(shard) : 0;
         final ShardSum.Term locked = shard ->
                 isIn(MarginMode.ISOLATED, shard) ? -Math.abs(shard.position().costUnits()) / shard.leverage() : 0;
         return new WalletSums(
                 summation.of(wallet, shard -> shard.leverage() == 0 && usesMargin(shard) ? 1 : 0),
                 summation.of(wallet, shard -> shard.leverage() > 0 ? valuation.unrealised(shard) : 0),
                 summation.of(wallet, shard -> ownInitialUnits(shard, Side.BUY, 0)),
-                summation.of(wallet, crossProfit, crossMaintenance),
-                summation.of(wallet, crossProfit, crossMaintenance, locked),
+                summation.of(wallet, shard -> crossProfit(shard, false), shard -> crossMaintenance(shard, false)),
+                summation.of(
+                        wallet,
+                        shard -> crossProfit(shard, usesLastPrices()),
+                        shard -> crossMaintenance(shard, usesLastPrices()),
+                        locked),
                 summation.of(wallet, shard -> shard.instrument().kind().isInverse() ? 0 : crossSlopeUnits(shard)),
                 summation.of(wallet, shard -> shard.instrument().kind().isInverse() ? crossSlopeUnits(shard) : 0),
                 summation.of(wallet, shard -> Math.abs(crossSlopeUnits(shard))));
+    }
+
+    /** Otherwise one position without prices would hide the distance to liquidation of all others in its wallet. */
+    private boolean usesLastPrices() {
+        return valuation.judgesAccounts();
+    }
+
+    private long crossProfit(Shard shard, boolean atAnyAge) {
+        return isIn(MarginMode.CROSS, shard) ? valuation.unrealised(shard, atAnyAge) : 0;
+    }
+
+    private long crossMaintenance(Shard shard, boolean atAnyAge) {
+        return isIn(MarginMode.CROSS, shard) ? -maintenanceUnits(shard, atAnyAge) : 0;
     }
 
     private long crossSlopeUnits(Shard shard) {
@@ -88,7 +103,7 @@ public final class Margins {
 
     /** A position's signed value less its maintenance rate: if that value grows by 1%, the spare margin changes by 1% of this. */
     private long slopeUnits(Shard shard, long units) {
-        final long worth = worthUnits(shard, units);
+        final long worth = worthUnits(shard, units, usesLastPrices());
         if (worth == 0 || worth == Money.OVERFLOW) {
             return worth;
         }
@@ -149,10 +164,14 @@ public final class Margins {
 
     /** Without sign. */
     private long worthUnits(Shard shard, long units) {
+        return worthUnits(shard, units, false);
+    }
+
+    private long worthUnits(Shard shard, long units, boolean atAnyAge) {
         if (units == 0) {
             return 0;
         }
-        final long ticks = valuation.ticks(shard.book(), false);
+        final long ticks = valuation.ticks(shard.book(), atAnyAge);
         if (ticks == 0 || units == Money.OVERFLOW) {
             return Money.OVERFLOW;
         }
@@ -162,7 +181,11 @@ public final class Margins {
 
     /** What a shard's position must keep. */
     public long maintenanceUnits(Shard shard) {
-        final long worth = worthUnits(shard, shard.position().units());
+        return maintenanceUnits(shard, false);
+    }
+
+    private long maintenanceUnits(Shard shard, boolean atAnyAge) {
+        final long worth = worthUnits(shard, shard.position().units(), atAnyAge);
         final int tier = shard.brackets().tier(worth, Math.abs(shard.position().lots()));
         return worth == Money.OVERFLOW ? worth : shard.brackets().maintenanceUnits(worth, tier);
     }
@@ -199,7 +222,10 @@ public final class Margins {
         final long costUnits = startsAnew
                 ? shard.instrument().valueUnits(markTicks, units)
                 : Money.sum(shard.position().costUnits(), shard.instrument().valueUnits(markTicks, addedUnits));
-        return costUnits == Money.OVERFLOW ? Money.OVERFLOW : nearestDistancePpm(shard, units, costUnits);
+        final boolean lacksFreshPrice = usesLastPrices() && marginUnits(shard, costUnits, false) == Money.OVERFLOW;
+        return costUnits == Money.OVERFLOW || lacksFreshPrice
+                ? Money.OVERFLOW
+                : nearestDistancePpm(shard, units, costUnits);
     }
 
     /** The estimated liquidation price of the shard's position; 0 if it has none, or its margin is unknown. */

@@ -187,7 +187,7 @@ public final class Valuation {
         return unrealised(shard, false);
     }
 
-    private long unrealised(Shard shard, boolean atAnyAge) {
+    long unrealised(Shard shard, boolean atAnyAge) {
         if (shard.position().units() == 0) {
             return 0;
         }
