@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Reads the fields that the API publishes in order events, in the list of positions and in alerts, and no others. */
+/** Reads the fields that the API publishes in order events, in the list of positions and in alerts, and whether an order is being cancelled. */
 public record ApiView(EngineState state) implements UserView {
     @Override
     public Terms order(long orderId) {
@@ -71,6 +71,12 @@ public record ApiView(EngineState state) implements UserView {
     @Override
     public boolean isOpen(long orderId) {
         return state.orders().findOpen(orderId) != null;
+    }
+
+    @Override
+    public boolean isToBeCancelled(long orderId) {
+        final SyntheticOrder order = state.orders().findOpen(orderId);
+        return order != null && order.goal() == SyntheticOrder.Goal.CANCEL;
     }
 
     @Override

@@ -54,6 +54,7 @@ final class LevelRaise {
                 order.isReleased = true;
                 order.mayEndWithAttempt = true;
             }
+            order.hasGivenWay |= view.isToBeCancelled(order.id); // level 8 has decided that
             order.isObsolete = false;
             order.isOvertaken = true;
             if (order.parent != null) {

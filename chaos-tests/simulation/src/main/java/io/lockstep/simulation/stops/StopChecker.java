@@ -289,7 +289,7 @@ public final class StopChecker {
             ownership.division().compare(shard, listed, view);
             if (cell.checksOutcomes()) {
                 closes.review(shard, listed);
-                shard.holdings.forEach(targets::review);
+                shard.holdings.forEach(holding -> targets.review(holding, view));
             }
             LevelRaise.noteEarlierTerms(cell, shard, view);
             for (Holding holding : shard.holdings) {

@@ -13,7 +13,7 @@ record TargetRules(CellRecord cell) {
     private static final Duty EXECUTE =
             new Duty(Checker.TARGETED, 3 * VirtualTime.SECOND, "has reached its price, but does not fill (rule 8)");
 
-    void review(Holding holding) {
+    void review(Holding holding, UserView view) {
         for (Order target : holding.orders) {
             if (isTakeProfit(target) && !target.isReleased && !target.isObsolete && target.expiresNs == 0) {
                 final long lots =
@@ -24,12 +24,9 @@ record TargetRules(CellRecord cell) {
                                 target.side, Math.min(lots, target.unfilledLots), holding.shard.bidTicks)) {
                     review(target, lots);
                 } else {
-                    // A halt cancels it as an entry, but the request follows only once the venue has confirmed the
-                    // order.
+                    // It may be cancelled as an entry, and its position may open before the venue has confirmed that.
                     target.hasGivenWay = target.liveLots > 0
-                            && (target.hasGivenWay
-                                    || target.isCancelling
-                                    || (target.entryLots > 0 && cell.restrictions.isHalted(holding)));
+                            && (target.hasGivenWay || target.isCancelling || view.isToBeCancelled(target.id));
                 }
                 target.hadPosition = lots > 0;
             }

@@ -40,6 +40,9 @@ public interface UserView {
 
     boolean isOpen(long orderId);
 
+    /** Whether its cancellation is decided. The request follows only once a gateway holds the lease, and the venue has confirmed the order. */
+    boolean isToBeCancelled(long orderId);
+
     /** Whether the venue has reported the balance of a spot shard's coin. */
     boolean isWalletKnown(int shardId);
 
