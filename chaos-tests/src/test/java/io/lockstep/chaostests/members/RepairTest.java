@@ -118,6 +118,30 @@ final class RepairTest {
     }
 
     @Test
+    void shouldRepairFromAMemberWithAShorterLog() throws IOException {
+        try (MemberCluster cluster = withClosedSegments()) {
+            final MemberUnderTest damaged = cluster.awaitLeader();
+            final List<MemberUnderTest> followers = cluster.followersOf(damaged);
+            final MemberUnderTest shorter = followers.getFirst();
+            shorter.stop();
+            cluster.client().load(true);
+            cluster.awaitOrders(SOME_ORDERS);
+            cluster.client().load(false);
+            damaged.stop();
+            followers.getLast().stop();
+            final Path file = segment(damaged, (new ForcedLog(shorter.directory()).position(0) - 2_048) / TERM_LENGTH);
+            DiskScenarios.flip(file, IN_FIRST_FRAME);
+
+            shorter.start();
+            damaged.start();
+
+            assertThat(Path.of(file + ".damaged")).exists();
+            followers.getLast().start();
+            finish(cluster);
+        }
+    }
+
+    @Test
     void shouldReportAndNotCompressWhatNobodyHasIntact() throws IOException {
         try (MemberCluster cluster = withClosedSegments()) {
             for (final MemberUnderTest member : cluster.members()) {

@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Restores a segment from any member that has it intact. It never changes what the log says: the source must have one of this log's
- * frames at or after the segment's end, and Raft logs that share an entry are equal up to it. So it needs no majority.
+ * frames after the damage, and Raft logs that share an entry are equal up to it. So it needs no majority.
  */
 final class SegmentRepair {
     /** The suffix of a file that was replaced or discarded. */
@@ -44,6 +44,7 @@ final class SegmentRepair {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentRepair.class);
     private static final int HEADER = DataHeaderFlyweight.HEADER_LENGTH;
     private static final int MAX_DATA_FRAME = 8_192;
+    private static final int MAX_DAMAGE_LENGTH = 64 << 10;
     private static final int LATER_SEGMENTS = 3;
 
     private final NodeConfig config;
@@ -68,15 +69,17 @@ final class SegmentRepair {
                         Files.createDirectories(work).toFile(),
                         segment.recording().id(),
                         segment.base());
-                requireSameLog(member, segment);
-                download(member, segment, copy);
-                requireSameLog(member, segment); // an election may have truncated the source meanwhile
+                final int sharedEnd = sharedEnd(member, segment);
+                download(member, segment, sharedEnd, copy);
+                if (sharedEnd(member, segment) < sharedEnd) {
+                    throw new IOException("an election has truncated its log");
+                }
                 segment.verify(copy, FrameScan.FULL_SPEED);
                 install(segment, copy);
                 LOG.warn("repaired {} from member {}. Check this machine's disk", segment.file(), member);
                 return;
             } catch (DamagedDataException e) {
-                reasons.add("member " + member + ": its copy is damaged too");
+                reasons.add("member " + member + ": its copy is damaged too, or ends before a further damaged frame");
             } catch (SyncFailedException e) {
                 throw e;
             } catch (IOException e) {
@@ -97,16 +100,50 @@ final class SegmentRepair {
                 (segment.content() + " " + position + " " + length).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A snapshot needs no such proof: its name has its log position and its time in nanoseconds. */
-    private void requireSameLog(int member, Segment segment) throws IOException {
-        if (segment.isOfLog()) {
-            for (final Map.Entry<Long, byte[]> own : witnesses(segment).entrySet()) {
-                if (Arrays.equals(own.getValue(), fetch(member, segment, own.getKey(), HEADER))) {
-                    return;
+    /**
+     * The offset up to which the member provably has this log. A member whose log ends within the segment can still supply the damaged frames.
+     * A snapshot needs no proof: its name has its log position and its time in nanoseconds.
+     */
+    private int sharedEnd(int member, Segment segment) throws IOException {
+        IOException failure = new IOException("no frame after the damage shows that it has the same log");
+        try {
+            if (!segment.isOfLog() || hasAny(member, segment, witnesses(segment))) {
+                return segment.end();
+            }
+        } catch (IOException e) {
+            failure = e;
+        }
+        final Map<Long, byte[]> next = firstHeaderAfterDamage(segment);
+        if (hasAny(member, segment, next)) {
+            return (int) (next.keySet().iterator().next() - segment.base());
+        }
+        throw failure;
+    }
+
+    private boolean hasAny(int member, Segment segment, Map<Long, byte[]> headers) throws IOException {
+        for (final Map.Entry<Long, byte[]> own : headers.entrySet()) {
+            if (Arrays.equals(own.getValue(), fetch(member, segment, own.getKey(), HEADER))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Empty unless a plain file has a readable header soon after its first damaged frame. */
+    private static Map<Long, byte[]> firstHeaderAfterDamage(Segment segment) {
+        try {
+            final int damage = FrameScan.of(segment.file(), segment.end(), FrameScan.FULL_SPEED)
+                    .end();
+            for (int at = damage + HEADER; at < Math.min(segment.end(), damage + MAX_DAMAGE_LENGTH); at += HEADER) {
+                final DataHeaderFlyweight header = dataHeader(segment, at);
+                if (header != null) {
+                    return Map.of(segment.base() + at, header.byteArray());
                 }
             }
-            throw new IOException("no frame after the damage shows that it has the same log");
+        } catch (IOException _) {
+            // Only a member that has the whole segment can help.
         }
+        return Map.of();
     }
 
     /** The headers of the segment's last frame and of the next segments' first frames, by position. Each has its payload's checksum. */
@@ -144,12 +181,16 @@ final class SegmentRepair {
         }
     }
 
-    private void download(int member, Segment segment, Path copy) throws IOException {
+    /** The copy's bytes from {@code sharedEnd} are this member's own. */
+    private void download(int member, Segment segment, int sharedEnd, Path copy) throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(copy.toFile(), "rw")) {
             file.setLength(0);
-            for (int at = 0; at < segment.end(); at = (int) file.getFilePointer()) {
+            for (int at = 0; at < sharedEnd; at = (int) file.getFilePointer()) {
                 file.write(fetch(
-                        member, segment, segment.base() + at, Math.min(SegmentSource.MAX_LENGTH, segment.end() - at)));
+                        member, segment, segment.base() + at, Math.min(SegmentSource.MAX_LENGTH, sharedEnd - at)));
+            }
+            for (int at = sharedEnd; at < segment.end(); at = (int) file.getFilePointer()) {
+                file.write(segment.read(at, Math.min(SegmentSource.MAX_LENGTH, segment.end() - at)));
             }
             file.setLength(segment.recording().segmentLength());
             if (!segment.isOfLog()) {
