@@ -65,6 +65,9 @@ final class SeveralMachinesTest {
         assertThat(Cli.run(new RejoinMain(), config(), "--hosts=198.51.100.9,198.51.100.1,198.51.100.2")
                         .expect(2))
                 .contains("198.51.100.1 was machine 1");
+        assertThat(Cli.run(new RejoinMain(), config(), "--hosts=198.51.100.1,198.51.100.2,127.0.0.1", "--machine=2")
+                        .expect(2))
+                .contains("has the address of machine 3");
         assertThat(Cli.run(new ShrinkMain(), config(), "--others-are-off").expect(2))
                 .contains("exactly one member");
     }

@@ -13,33 +13,44 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** This machine's end of the tunnel. */
 public record LocalTunnel(TunnelFiles files, int machine) {
     private static final Path SYSTEM_DIRECTORY = Path.of("/etc/wireguard");
+    private static final Shell SHELL = Shell.withTimeout(Duration.ofMinutes(2));
 
-    /**
-     * Starts the deployment's tunnel, if it has one.
-     *
-     * @param chosen null finds this machine by its addresses
-     */
+    /** Starts the deployment's tunnel, if it has one. */
     public static void start(
             Deployment deployment, @Nullable Integer chosen, boolean usesSystemd, Consumer<String> lines)
             throws IOException {
+        final Optional<LocalTunnel> tunnel = of(deployment, chosen);
+        if (tunnel.isPresent()) {
+            tunnel.get().start(usesSystemd && tunnel.get().machine <= machineCount(deployment), lines);
+        }
+    }
+
+    /**
+     * Empty if the deployment has no tunnel that Lockstep starts on this machine.
+     *
+     * @param chosen null finds this machine by its addresses
+     */
+    public static Optional<LocalTunnel> of(Deployment deployment, @Nullable Integer chosen) throws IOException {
         final TunnelFiles files = TunnelFiles.of(deployment).orElse(null);
         if (files == null && chosen != null) {
             throw new IllegalArgumentException("--machine applies only to a cell with a WireGuard tunnel");
         }
         final OptionalInt running = TunnelFiles.runningMachine();
         if (files == null || (running.isEmpty() && !deployment.local().isEmpty())) {
-            return; // a further machine, such as the backup's, has its user's own configuration
+            return Optional.empty(); // a further machine, such as the backup's, has its user's own configuration
         }
-        final int count = deployment.all(ProcessKind.MEMBER).size();
+        final int count = machineCount(deployment);
         if (chosen != null && (chosen < 1 || chosen > count)) {
             throw new IllegalArgumentException("--machine must be 1 to " + count + ", but is " + chosen);
         } else if (chosen != null && running.orElse(chosen) != chosen) {
@@ -47,16 +58,33 @@ public record LocalTunnel(TunnelFiles files, int machine) {
                     "--machine is " + chosen + ", but this machine runs the tunnel of machine " + running.getAsInt()
                             + ". Stop that with wg-quick down first");
         }
-        final int machine = chosen != null ? chosen : running.isPresent() ? running.getAsInt() : find(files, count);
-        final LocalTunnel tunnel = new LocalTunnel(files, machine);
-        final Shell shell = Shell.withTimeout(Duration.ofMinutes(2));
-        if (usesSystemd && machine <= count) {
-            tunnel.install(SYSTEM_DIRECTORY, running.isPresent(), shell);
-        } else if (running.isEmpty()) {
-            require(shell, "wg-quick", "up", files.file(machine).toString());
+        return Optional.of(
+                new LocalTunnel(files, running.isPresent() ? running.getAsInt() : find(files, count, chosen)));
+    }
+
+    private static int machineCount(Deployment deployment) {
+        return deployment.all(ProcessKind.MEMBER).size();
+    }
+
+    private void start(boolean usesSystemd, Consumer<String> lines) throws IOException {
+        if (usesSystemd) {
+            install(SYSTEM_DIRECTORY, isRunning(), SHELL);
+        } else if (!isRunning()) {
+            require(SHELL, "wg-quick", "up", files.file(machine).toString());
         }
         lines.accept(
                 "this is machine " + machine + ", at " + TunnelFiles.address(machine) + " in the WireGuard tunnel");
+    }
+
+    public boolean isRunning() {
+        return TunnelFiles.runningMachine().isPresent();
+    }
+
+    public void stop(boolean usesSystemd) throws IOException {
+        SHELL.require(
+                usesSystemd
+                        ? List.of("systemctl", "disable", "--now", unit(machine))
+                        : List.of("wg-quick", "down", files.file(machine).toString()));
     }
 
     /** Makes a tunnel that already runs use corrected addresses. */
@@ -72,16 +100,27 @@ public record LocalTunnel(TunnelFiles files, int machine) {
                 .matcher(Files.readString(files.file(running.getAsInt())))
                 .results()
                 .forEach(peer -> command.addAll(List.of("peer", peer.group(1), "endpoint", peer.group(2))));
-        require(Shell.withTimeout(Duration.ofMinutes(2)), command.toArray(String[]::new));
+        require(SHELL, command.toArray(String[]::new));
     }
 
-    private static int find(TunnelFiles files, int count) throws IOException {
+    private static int find(TunnelFiles files, int count, @Nullable Integer chosen) throws IOException {
         final List<String> endpoints = new ArrayList<>();
         for (int machine = 1; machine <= count; machine++) {
             endpoints.add(files.endpoint(machine));
-            if (LocalHost.owns(endpoints.getLast())) {
-                return machine;
-            }
+        }
+        final List<Integer> own = IntStream.rangeClosed(1, count)
+                .filter(machine -> LocalHost.owns(endpoints.get(machine - 1)))
+                .boxed()
+                .toList();
+        if (chosen != null && (own.isEmpty() || own.contains(chosen))) {
+            return chosen;
+        } else if (chosen != null) {
+            throw new IllegalArgumentException(
+                    "--machine is " + chosen + ", but this machine has the address of machine "
+                            + own.getFirst() + ", " + endpoints.get(own.getFirst() - 1)
+                            + ". Leave out --machine. Machines count from 1, and members from 0");
+        } else if (!own.isEmpty()) {
+            return own.getFirst();
         }
         throw new IllegalArgumentException(
                 "the tunnel connects " + endpoints + ", and none of these is an address of this machine."

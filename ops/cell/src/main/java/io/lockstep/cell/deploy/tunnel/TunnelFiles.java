@@ -113,9 +113,13 @@ public record TunnelFiles(Path secrets) {
     /** The lines that wg-quick executes. */
     static List<String> hooks(int machine) {
         final String rule = " INPUT -d " + address(machine) + " ! -i %i -m addrtype ! --src-type LOCAL -j DROP";
+        final String accept = " INPUT -d " + address(machine) + " -i %i -j ACCEPT";
         return List.of(
                 "PostUp = iptables -I" + rule,
                 "PostDown = iptables -D" + rule,
+                "# A firewall that denies by default would drop the tunnel's decrypted packets.",
+                "PostUp = iptables -I" + accept,
+                "PostDown = iptables -D" + accept,
                 "# Packets that wait for a dead neighbour's ARP reply would fill wireguard-go's only socket, and block the other peers.",
                 "PostUp = [ ! -S /var/run/wireguard/%i.sock ] || echo 32768 | tee /proc/sys/net/ipv?/neigh/*/unres_qlen_bytes");
     }

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,6 +15,8 @@ import java.util.stream.Stream;
 /** Copies a cell's settings, secrets and strategies with tar, which keeps their permissions. */
 final class DirectoryCopy {
     static final String FILE = "lockstep.conf";
+
+    private static final Pattern REMOTE = Pattern.compile("([^/]+):(?:~/)?(.*)");
 
     private DirectoryCopy() {}
 
@@ -61,13 +64,19 @@ final class DirectoryCopy {
         }
     }
 
+    /** Empty for a directory of this machine. */
+    static Optional<String> host(String source) {
+        final Matcher remote = REMOTE.matcher(source);
+        return remote.matches() ? Optional.of(remote.group(1).replaceAll("[\\[\\]]", "")) : Optional.empty();
+    }
+
     static List<String> packCommand(String source) {
-        final Matcher remote = Pattern.compile("([^/]+):(?:~/)?(.*)").matcher(source);
+        final Matcher remote = REMOTE.matcher(source);
         return remote.matches()
                 ? List.of(
                         "ssh",
                         "--",
-                        remote.group(1).replaceAll("[\\[\\]]", ""),
+                        host(source).orElseThrow(),
                         String.join(
                                 " ",
                                 tar(

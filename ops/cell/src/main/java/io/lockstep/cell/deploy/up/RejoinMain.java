@@ -2,6 +2,7 @@ package io.lockstep.cell.deploy.up;
 
 import io.lockstep.cell.deploy.DeploymentCommand;
 import io.lockstep.cell.deploy.Layout;
+import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.tunnel.LocalTunnel;
 import io.lockstep.cell.deploy.tunnel.TunnelFiles;
 import io.lockstep.clusternode.NodeConfig;
@@ -15,6 +16,7 @@ import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.FirmFile;
 import io.lockstep.process.deployment.ProcessKind;
+import io.lockstep.process.status.StatusClient;
 import io.lockstep.statemachine.engine.Behaviour;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,6 +39,7 @@ import picocli.CommandLine.Option;
         footer = {"", "Exit codes: those of lockstep up.", "More: ops/runbooks/lost-machine.md"})
 public final class RejoinMain extends DeploymentCommand {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(10);
 
     @Option(
             names = "--from",
@@ -79,22 +82,60 @@ public final class RejoinMain extends DeploymentCommand {
         if (first.hosts().size() == 1) {
             throw new IllegalArgumentException(
                     "the cell has only one machine, so there is none to rejoin. Restore a backup: ops/docs/operations/backup.md");
-        } else if (LocalProcess.isUnderUp(first)) {
+        }
+        requireNoRunningMember(first);
+        if (LocalProcess.isUnderUp(first)) {
             throw new IOException(
                     "lockstep up is running: stop it first. If only a member's data is lost, keep it running, and use lockstep replace: ops/runbooks/damaged-log.md");
         } else if (!hosts.isEmpty()) {
             updateAddresses(first);
         }
+        final LocalTunnel newTunnel =
+                LocalTunnel.of(first, machine).filter(each -> !each.isRunning()).orElse(null);
+        final String survivor = from == null ? null : DirectoryCopy.host(from).orElse(null);
+        if (newTunnel != null && survivor != null) {
+            new Survivor(survivor, Shell.withTimeout(TIMEOUT))
+                    .requireMissing(newTunnel.machine(), first.all(ProcessKind.MEMBER));
+        }
         LocalTunnel.start(first, machine, usesSystemd, this::print);
-        for (final Deployment cell : cells) {
-            restoreMembers(cell);
-            requireReusableGateways(cell);
+        try {
+            for (final Deployment cell : cells) {
+                restoreMembers(cell);
+                requireReusableGateways(cell);
+            }
+        } catch (IOException | RuntimeException e) {
+            if (newTunnel != null) {
+                stop(newTunnel);
+            }
+            throw e;
         }
         final List<String> options = new ArrayList<>(
                 List.of("--config", FirmFile.withoutCell(first.file()).toString()));
         options.addAll(usesSystemd ? List.of("--systemd") : List.of());
         options.addAll(user == null ? List.of() : List.of("--user", user));
         return new CommandLine(new UpMain()).execute(options.toArray(String[]::new));
+    }
+
+    /** With one machine lost, each survivor is needed for the majority. */
+    private static void requireNoRunningMember(Deployment cell) {
+        try (StatusClient http = new StatusClient(STATUS_TIMEOUT)) {
+            for (final DeployedProcess member : cell.all(ProcessKind.MEMBER)) {
+                if (member.isLocal() && http.tryGet(member.status(), "/health").isPresent()) {
+                    throw new IllegalArgumentException("this machine (" + member.host() + ") is not lost: it runs "
+                            + member.name() + ". Keep it running, and run lockstep rejoin on the new machine."
+                            + " If only a member's data is lost, use lockstep replace: ops/runbooks/damaged-log.md");
+                }
+            }
+        }
+    }
+
+    private void stop(LocalTunnel tunnel) {
+        try {
+            tunnel.stop(usesSystemd);
+            print("stopped the tunnel again");
+        } catch (IOException e) {
+            print("cannot stop the tunnel: " + e.getMessage());
+        }
     }
 
     private void updateAddresses(Deployment cell) throws IOException {
