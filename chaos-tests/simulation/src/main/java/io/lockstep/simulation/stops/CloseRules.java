@@ -4,6 +4,7 @@ import io.lockstep.codecs.log.BotDecisionDecoder;
 import io.lockstep.codecs.log.IntentKind;
 import io.lockstep.codecs.log.StrategyAction;
 import io.lockstep.codecs.log.StrategyCommandDecoder;
+import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.simulation.stops.Verdicts.Duty;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.Exemption;
@@ -62,8 +63,8 @@ final class CloseRules {
     /** The owners whose own orders have filled since the last review. */
     private final Set<Holding> traders = new HashSet<>();
 
-    /** The positions whose stop has gone without an operator's command. A later cancel-all does not undo their close. */
-    private final Set<Holding> withoutOwnStop = new HashSet<>();
+    /** The owners who have set a target while market orders were already taking their position. It is for their next trade. */
+    private final Set<Holding> withNextTarget = new HashSet<>();
 
     CloseRules(CellRecord cell) {
         this.cell = cell;
@@ -121,7 +122,18 @@ final class CloseRules {
     }
 
     void onTarget(int shardId, int owner) {
-        endedSides.put(cell.shards.get(shardId).holding(owner), 0);
+        final Holding holding = cell.shards.get(shardId).holding(owner);
+        endedSides.put(holding, 0);
+        if (holding.shard.orders().anyMatch(each -> isTaking(each, holding))) {
+            withNextTarget.add(holding);
+        }
+    }
+
+    private static boolean isTaking(Order order, Holding holding) {
+        return !order.isEnded
+                && order.terms.type() == OrderType.MARKET
+                && holding.against(order.side) > 0
+                && (order.holding == holding || order.terms.isForShard());
     }
 
     /** An addition's late fill is closed too, unless a portfolio may have set a new target since. */
@@ -141,13 +153,9 @@ final class CloseRules {
         closes.removeIf(each -> each.holding.shard == shard && isFinished(each, listed));
         for (Holding holding : shard.holdings) {
             final int side = Long.signum(shard.inSteps(holding.lots()));
-            if (side == 0 || holding.hasArmedStop()) {
-                withoutOwnStop.remove(holding);
-            } else if (holding.hadStop) {
-                withoutOwnStop.add(holding);
-            }
             final int before = Objects.requireNonNullElse(sides.put(holding, isLeaving(holding) ? 0 : side), 0);
-            if (!traders.remove(holding) && before != 0 && side == 0 && !holding.isOperator()) {
+            final boolean keepsTarget = side == 0 && withNextTarget.remove(holding);
+            if (!traders.remove(holding) && before != 0 && side == 0 && !holding.isOperator() && !keepsTarget) {
                 end(holding, before);
             }
             if (side != 0 && closes.stream().noneMatch(each -> each.holding == holding)) {
@@ -160,7 +168,7 @@ final class CloseRules {
     /** A portfolio that is itself closing or reversing its position, or has only a remainder, keeps the target of its next trade. */
     private boolean isLeaving(Holding holding) {
         return holding.isPortfolio
-                && (withoutOwnStop.contains(holding)
+                && ((holding.hadStop && !holding.hasArmedStop())
                         || holding.isTooSmall(holding.exitSide())
                         || holding.dueLots(holding.exitSide()) > 0
                         || closes.stream().anyMatch(each -> each.holding == holding));
