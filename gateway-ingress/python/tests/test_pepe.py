@@ -13,7 +13,7 @@ import pytest
 
 from conftest import Engine
 from demo_cell.running_demo import wait_for
-from listed_exchange import OKX, Exchange, listed_exchange
+from listed_exchange import BINANCE, OKX, Exchange, listed_exchange
 from test_exchanges import TIMEOUT_SECONDS, Ledger, Machine, booked, descendants
 
 pytestmark = pytest.mark.slow
@@ -49,6 +49,13 @@ def await_text(file: str, text: str) -> None:
     wait_for(lambda: Path(file).exists() and text in Path(file).read_text(), TIMEOUT_SECONDS, 0.5)
 
 
+def power_off(up) -> None:
+    for pid in (up.pid, *descendants(up.pid)):
+        with suppress(ProcessLookupError):
+            os.kill(pid, signal.SIGKILL)
+    up.wait(TIMEOUT_SECONDS)
+
+
 def test_pepe_stays_hedged_until_its_stop(machine: Machine, exchange: Exchange) -> None:
     pairs = "binance:1000PEPE/USDT:USDT,okx:PEPE/USDT:USDT"
     machine.init(f"--strategy=perp-perp --pairs={pairs} --exchange=binance:{exchange.url},okx:{exchange.url}")
@@ -72,10 +79,7 @@ def test_pepe_stays_hedged_until_its_stop(machine: Machine, exchange: Exchange) 
     wait_for(lambda: all(each.funding for each in ledgers()), TIMEOUT_SECONDS, 0.5)
     machine.run("resume --yes")
 
-    for pid in (up.pid, *descendants(up.pid)):
-        with suppress(ProcessLookupError):
-            os.kill(pid, signal.SIGKILL)
-    up.wait(TIMEOUT_SECONDS)
+    power_off(up)
     machine.start("up", "up.log")
     status = machine.run("status --wait=8m")
     assert "-506000000 PEPE (-50.6 contracts)" in status and "stop 0.000010372 ARMED" in status
@@ -86,6 +90,36 @@ def test_pepe_stays_hedged_until_its_stop(machine: Machine, exchange: Exchange) 
     exchange.price = Decimal("0.0000104")  # between the stop and its backstop
     await_books(0)
     wait_for(lambda: booked(machine, "asset") == [each.cash for each in ledgers()], 120, 1)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("path", "rows", "name", "symbol", "field"),
+    [
+        ("/api/v5/public/instruments", "data", "instId", OKX, "tickSz"),
+        ("/fapi/v1/exchangeInfo", "symbols", "symbol", BINANCE, "filters"),
+    ],
+)
+def test_a_stop_fires_after_a_reboot_with_unreadable_rules(machine, exchange, path, rows, name, symbol, field) -> None:
+    pairs = "binance:1000PEPE/USDT:USDT,okx:PEPE/USDT:USDT"
+    machine.init(f"--strategy=perp-perp --pairs={pairs} --exchange=binance:{exchange.url},okx:{exchange.url}")
+    up = machine.start("up", "up.log")
+
+    def await_coins(*coins: int) -> None:
+        paths = ("data/paper/venue", "data/paper/venue/okx")
+        wait_for(lambda: tuple(Ledger(each).coins for each in paths) == coins, TIMEOUT_SECONDS, 0.5)
+
+    await_coins(506_000, -506_000_000)
+    machine.run(f"command set-stop --shard={OKX}.okx#3 0.000010372 --yes")
+    await_text("data/paper/venue/okx/venue-ledger.jsonl", '"triggerPrice":"0.000010476"')
+    next(each for each in exchange.lists[path][rows] if each[name] == symbol)[field] = "abc"
+    power_off(up)
+
+    machine.start("up", "up.log")
+    await_text("up.log", f"{symbol} is unreadable at the paper venue's source")
+    await_text("up.log", f"keeps its last trading rules, and takes no entries: {symbol} has ")
+    exchange.price = Decimal("0.0000104")  # between the stop and its backstop
+    await_coins(0, 0)
 
 
 @pytest.mark.long

@@ -4,6 +4,8 @@ import io.lockstep.codecs.DurableFiles;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.InstrumentStatus;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
+import io.lockstep.gatewayingress.feed.InstrumentKey;
+import io.lockstep.gatewayingress.feed.StandIns;
 import io.lockstep.gatewayingress.feed.Units;
 import io.lockstep.process.status.StatusJson;
 import io.lockstep.venue.exchange.listing.Listings;
@@ -57,6 +59,14 @@ public final class KnownInstruments {
                 Math.min(earlier.priceExponent(), instrument.priceExponent()),
                 Math.min(earlier.quantityExponent(), instrument.quantityExponent()));
         return Objects.requireNonNull(finest.count(instrument));
+    }
+
+    /** The last rules of an instrument whose entry at the source is unreadable, so that its prices and stops continue. */
+    Optional<FeedInstrument> standIn(InstrumentKey key) {
+        return known.values().stream()
+                .filter(each -> each.venue() == key.venue() && each.symbol().equals(key.symbol()))
+                .findFirst()
+                .map(each -> StandIns.unreadable(each.withId(key.instrumentId())));
     }
 
     /** Stores the source's instruments. Returns the rules to list: theirs, followed by those of earlier instruments, which are closed. */

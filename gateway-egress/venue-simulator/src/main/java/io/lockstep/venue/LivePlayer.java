@@ -4,12 +4,14 @@ import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FeedFactory;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FrameKind;
+import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.gatewayingress.feed.LiveListener;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.server.MarketStreams;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Hands on what an exchange sends, as it comes: the same bytes to whoever listens to the paper venue. */
@@ -19,13 +21,16 @@ final class LivePlayer implements Player, LiveListener {
     /** What it plays, and for whom. */
     record Parts(FeedFactory.Opened opened, PaperVenue venue, MarketStreams streams) {}
 
+    private final KnownInstruments known;
     private Parts parts;
     private long frames;
     private long timerNs;
 
     /** To be connected before the first poll. */
     @SuppressWarnings("NullAway.Init")
-    LivePlayer() {}
+    LivePlayer(KnownInstruments known) {
+        this.known = known;
+    }
 
     void connect(Parts newParts) {
         parts = newParts;
@@ -45,6 +50,11 @@ final class LivePlayer implements Player, LiveListener {
         parts.venue.listings().all().stream()
                 .filter(listing -> listing.instrumentId() == instrument.instrumentId())
                 .forEach((Listing listing) -> listing.change(FrontEnd.listedRules(instrument)));
+    }
+
+    @Override
+    public Optional<FeedInstrument> standIn(InstrumentKey key) {
+        return known.standIn(key);
     }
 
     @Override

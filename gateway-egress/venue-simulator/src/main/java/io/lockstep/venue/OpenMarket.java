@@ -62,9 +62,9 @@ final class OpenMarket implements AutoCloseable {
         this.bell = bell;
         mailbox = new Mailbox(MAILBOX, bell::ring);
         faults = config.server().faults();
-        final LivePlayer live = new LivePlayer();
         final AtomicReference<PaperVenue> opened = new AtomicReference<>();
         final KnownInstruments known = new KnownInstruments(directory);
+        final LivePlayer live = new LivePlayer(known);
         final FeedFactory.Opened feed =
                 LiveFeeds.isLive(config.source()) ? openFeed(config, known, live, opened) : null;
         final List<FeedInstrument> recorded =

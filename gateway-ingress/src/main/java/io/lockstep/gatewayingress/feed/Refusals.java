@@ -1,12 +1,15 @@
 package io.lockstep.gatewayingress.feed;
 
 import io.lockstep.gatewayingress.feed.protocol.RulesException;
+import io.lockstep.statemachine.engine.market.Instrument;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The instruments that an exchange lists with unreadable or unsupported rules, as of their latest reading. Thread-safe. */
 public final class Refusals {
@@ -22,12 +25,18 @@ public final class Refusals {
     /** Precedes the source in a feed's status, if the source has responded without the instrument. */
     public static final String UNLISTED = "not yet listed by source ";
 
+    private static final Logger LOG = LoggerFactory.getLogger(Refusals.class);
+
     private final Map<Integer, String> reasons = new ConcurrentSkipListMap<>();
 
     /** Empty if the instrument is refused. */
     public Optional<FeedInstrument> read(InstrumentKey key, Entry entry) {
         try {
             final FeedInstrument instrument = entry.read();
+            if (instrument.terms().expiryNs() == Instrument.UNREADABLE_RULES_NS) {
+                throw new RulesException(key.symbol()
+                        + " is unreadable at the paper venue's source. The paper venue's log has the reason");
+            }
             if (!Units.hasRoom(instrument)) {
                 throw new RulesException(key.symbol() + " has a price step or quantity step that is too large");
             }
@@ -63,7 +72,17 @@ public final class Refusals {
         keys.stream()
                 .filter(key -> reasons.containsKey(key.instrumentId()))
                 .forEach(key -> listener.standIn(key).ifPresent(all::add));
+        all.stream().skip(read.size()).forEach(this::warn);
         return all;
+    }
+
+    /** For a refused instrument that is still published. */
+    public void warn(FeedInstrument instrument) {
+        LOG.warn(
+                "{} of {} keeps its last trading rules, and takes no entries: {}",
+                instrument.symbol(),
+                instrument.venue(),
+                reasons.get(instrument.instrumentId()));
     }
 
     /** By instrument id. Each reason starts with the symbol. */

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * prices. The engine takes its definition to confirm the last rules, and rejects entries. Thread-safe.
  */
 public final class StandIns {
+    /** The expiry under which a paper venue lists an instrument that it cannot read at its source. */
+    public static final long EXPIRY_MS = Instrument.UNREADABLE_RULES_NS / 1_000_000;
+
     /** With this step, {@link Units#withRoom} keeps the log's ticks. */
     private static final long PRICE_STEP_TICKS = 100;
 

@@ -6,6 +6,7 @@ import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FeedTerms;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
+import io.lockstep.gatewayingress.feed.StandIns;
 import io.lockstep.gatewayingress.feed.protocol.Decimals;
 import io.lockstep.gatewayingress.feed.protocol.JsonValues;
 import io.lockstep.gatewayingress.feed.protocol.RuleFields;
@@ -213,7 +214,9 @@ final class SymbolRules {
 
     /** A perpetual has a date of delivery too, once the venue has decided to end it. */
     private long expiryNs() throws RulesException {
-        if (deliveryMs < 0 || deliveryMs > LAST_NEVER_MS) {
+        if (deliveryMs == StandIns.EXPIRY_MS) {
+            return TimeUnit.MILLISECONDS.toNanos(deliveryMs);
+        } else if (deliveryMs < 0 || deliveryMs > LAST_NEVER_MS) {
             throw failure("has a bad deliveryDate: " + deliveryMs);
         }
         return deliveryMs >= NEVER_MS ? 0 : TimeUnit.MILLISECONDS.toNanos(deliveryMs);

@@ -174,15 +174,10 @@ public final class RulesWatch {
         final Map<Integer, String> refused = refusals.reasons();
         hasUnreadable = !Collections.disjoint(known.keySet(), refused.keySet());
         for (final FeedInstrument old : List.copyOf(known.values())) {
-            final String reason = refused.get(old.instrumentId());
-            if (reason == null) {
+            if (!refused.containsKey(old.instrumentId())) {
                 update(old, listed.getOrDefault(old.instrumentId(), closed(old)));
             } else {
-                LOG.warn(
-                        "{} of {} keeps its last trading rules, and takes no entries: {}",
-                        old.symbol(),
-                        old.venue(),
-                        reason);
+                refusals.warn(old);
                 update(old, StandIns.unreadable(old));
             }
         }
@@ -203,7 +198,9 @@ public final class RulesWatch {
                     old.venue());
         }
         known.put(next.instrumentId(), next);
-        LOG.info("{} of {} has new trading rules: {}", next.symbol(), next.venue(), next);
+        if (!refusals.reasons().containsKey(next.instrumentId())) {
+            LOG.info("{} of {} has new trading rules: {}", next.symbol(), next.venue(), next);
+        }
         changed.accept(next);
     }
 

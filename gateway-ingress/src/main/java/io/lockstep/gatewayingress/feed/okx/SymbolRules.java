@@ -5,6 +5,7 @@ import io.lockstep.gatewayingress.feed.FeedFilters;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FeedTerms;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
+import io.lockstep.gatewayingress.feed.StandIns;
 import io.lockstep.gatewayingress.feed.protocol.Decimals;
 import io.lockstep.gatewayingress.feed.protocol.FeedLimits;
 import io.lockstep.gatewayingress.feed.protocol.RuleFields;
@@ -143,7 +144,7 @@ final class SymbolRules {
 
     private long expiryMs() throws RulesException {
         final long ms = fields.number("expTime", 0);
-        if (ms == 0 || ms > FeedLimits.TIME_MS) {
+        if (ms == 0 || (ms > FeedLimits.TIME_MS && ms != StandIns.EXPIRY_MS)) {
             throw fields.failure("has a bad expTime: " + ms);
         }
         return ms;
