@@ -2,6 +2,8 @@ package io.lockstep.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.archivetools.history.Replay;
 import io.lockstep.archivetools.log.LogFrames;
 import io.lockstep.archivetools.log.LogReader;
@@ -36,6 +38,7 @@ import io.lockstep.strategies.StrategyJars;
 import io.lockstep.venue.exchange.order.Fees;
 import io.lockstep.venue.exchange.request.Latency;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +50,7 @@ import java.util.Map;
 import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -94,6 +98,23 @@ final class OwnedPositionsUpgradeTest {
                     .as("nothing is placed or cancelled")
                     .isEqualTo(requests);
         }
+    }
+
+    @Test
+    void shouldReportTheHedgesThatTheReleaseReported() throws IOException, InterruptedException {
+        StoredFolder.extract(StoredFolder.file("67b43260/cell.tar.xz"), directory);
+        final ObjectMapper json = new ObjectMapper();
+        final JsonNode released =
+                json.readTree(StoredFolder.file("67b43260/cell-hedges.json").toFile());
+        final Path archive = directory.resolve("node-0/archive");
+        final Replay replay = new Replay(KeptStrategies.besideArchive(archive), (_, _, _, _) -> {}, (_, _, _) -> {});
+        new LogReader(archive, true).read(released.required("position").asLong(), new LogFrames(replay));
+
+        assertThat(HedgeFigures.of(replay.host().state()))
+                .hasSize(3)
+                .usingRecursiveComparison()
+                .withComparatorForType(BigDecimal::compareTo, BigDecimal.class)
+                .isEqualTo(List.of(json.treeToValue(released.required("data"), HedgeFigures[].class)));
     }
 
     private static List<OwnedPosition> positions(EngineHost host) {

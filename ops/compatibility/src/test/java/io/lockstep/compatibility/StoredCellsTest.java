@@ -61,7 +61,7 @@ final class StoredCellsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"c04bf2de/portfolio", "c04bf2de/bot", "67b43260/three-members"})
+    @ValueSource(strings = {"c04bf2de/portfolio", "c04bf2de/bot", "67b43260/three-members", "67b43260/stopped-member"})
     void shouldReplayFurtherCellsToTheirHashes(String name) throws IOException, InterruptedException {
         StoredFolder.extract(StoredFolder.file(name + ".tar.xz"), directory);
         assertReplay(directory, StoredFolder.file(name + "-verify.json"));
@@ -97,7 +97,7 @@ final class StoredCellsTest {
         Programs.run(ReportsMain.class, 2, "--json", "drift", "hold", "--data-dir", directory);
     }
 
-    private static void assertReplay(Path cell, Path releasedResult) throws IOException {
+    static void assertReplay(Path cell, Path releasedResult) throws IOException {
         final String now = Programs.archive(0, "verify", "--json", "--data-dir", cell);
         assertThat(JsonFields.of(now).values())
                 .containsAllEntriesOf(

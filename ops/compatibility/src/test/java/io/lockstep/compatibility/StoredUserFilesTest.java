@@ -1,6 +1,7 @@
 package io.lockstep.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.lockstep.archivetools.profit.PnlMain;
 import io.lockstep.backtest.BacktestMain;
@@ -32,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Files that users of a release keep beside a cell: strategies, converted market data, capsules and the edge's users. */
+/** Files that users of a release keep beside a cell: strategies, market data, capsules and the edge's users. */
 @Tag("slow")
 final class StoredUserFilesTest {
     private static final String CANDLES = "files/BTCUSDT-1h.converted";
@@ -121,6 +122,44 @@ final class StoredUserFilesTest {
         assertThat(values(Programs.run(
                         DataMain.class, 0, "check", "--json", files.resolve("two-exchanges.synthetic.market"))))
                 .containsAllEntriesOf(expected);
+    }
+
+    /** The converted file holds the same series of OKX. */
+    @Test
+    void shouldReadEverySeriesOfAHistoryCache() throws IOException, InterruptedException {
+        final Path files = StoredFolder.file("67b43260/files");
+        StoredFolder.extract(files.resolve("history.tar.xz"), directory);
+        assertThat(Programs.run(DataMain.class, 0, "list", "--json", "--cache", directory)
+                        .lines()
+                        .map(StoredUserFilesTest::values))
+                .noneMatch(series -> series.keySet().stream().anyMatch(key -> key.startsWith("gaps")))
+                .extracting("kind", "from", "to")
+                .containsExactly(
+                        tuple("candles", "2024-01-01T00:00:00Z", "2024-01-05T00:00:00Z"),
+                        tuple("funding", "2024-01-01T00:00:00Z", "2024-01-04T16:00:00.001Z"));
+
+        final Map<String, String> released = values(Files.readString(files.resolve("two-exchanges-check.json")));
+        final Path symbol = directory.resolve("okx/linear/BTCUSDT");
+        Map.of("candles-1h", "series[1].", "funding", "series[2].").forEach((kind, series) -> {
+            final Map<String, String> check = values(
+                    Programs.run(DataMain.class, 0, "check", "--json", symbol.resolve(kind + "/2024-01.market")));
+            for (final String field :
+                    List.of("symbol", "exchange", "kind", "events", "first", "last", "contractSize")) {
+                assertThat(check).containsEntry("series[0]." + field, released.get(series + field));
+            }
+        });
+
+        final Map<String, String> cached = backtestAtOkx("--cache", directory);
+        assertThat(Double.parseDouble(cached.getOrDefault("funding", "0"))).isNotZero();
+        assertThat(cached).isEqualTo(backtestAtOkx("--source", files.resolve("two-exchanges.synthetic.market")));
+    }
+
+    /** Returns the figures without the texts, which depend on how the data is named. */
+    private static Map<String, String> backtestAtOkx(String option, Path data) {
+        final Map<String, String> result = new HashMap<>(values(Programs.run(
+                BacktestMain.class, 0, "--json", "--strategy", "momentum", "--symbol", "okx:BTCUSDT", option, data)));
+        result.keySet().removeIf(key -> key.matches("(command|notes|warnings).*"));
+        return result;
     }
 
     @Test
