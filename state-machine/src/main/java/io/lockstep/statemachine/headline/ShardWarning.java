@@ -14,6 +14,7 @@ import io.lockstep.statemachine.engine.risk.Margins;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.venue.LeverageRequest;
 import io.lockstep.statemachine.engine.venue.MarginStatus;
+import io.lockstep.statemachine.engine.venue.SharedLeverage;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -35,6 +36,9 @@ public enum ShardWarning {
     LEVERAGE(
             "The leverage of %s is not the requested one",
             "Entries are rejected, and exits work. See ops/docs/trading/leverage.md."),
+    INHERITED_LEVERAGE(
+            "The strategies on %s may use another strategy's leverage",
+            "Behaviour level 9 stored only the latest request. Stop and start each of these strategies, so that it requests its own leverage. Positions and stops stay."),
     LIQUIDATION(
             "A stop or backstop on %s lies beyond the liquidation price",
             "Move the stop nearer, lower the leverage, or reduce the position."),
@@ -121,6 +125,7 @@ public enum ShardWarning {
                                 case CLOSED -> lots != 0 && shard.instrument().status() != InstrumentStatus.TRADING;
                                 case LEVERAGE ->
                                     margin.differs() || (request.isPending() && nowNs > request.deadlineNs());
+                                case INHERITED_LEVERAGE -> SharedLeverage.isUncertain(state.strategies(), shard);
                                 case NEAR_LIQUIDATION -> margins.knownDistancePpm(shard) < MarginNeed.warningPpm(shard);
                                 case LIQUIDATION ->
                                     margin.liquidationTicks() > 0

@@ -6,6 +6,7 @@ import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.headline.Obstacle;
 import io.lockstep.statemachine.headline.Obstacles;
 import io.lockstep.statemachine.headline.TradingStatus;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,24 @@ final class ObstaclesTest {
                 TradingStatus.of(world.host().state())
                         .headline(VenueEnvironment.PAPER, Set.of())
                         .lines());
+    }
+
+    @Test
+    void shouldWarnOfLevelNinesLeverageUntilEachStrategyHasStartedAgain() {
+        headline(
+                "begun-at-level 9; three-markets; portfolio 1 scripted 2 0; portfolio 2 scripted 2 0; start 1; start 2");
+        headline("venue-margin 2 ISOLATED 2 value 0:10000:0; call 1 leverage 0 2; leverage-result 2 1");
+        assertThat(warningsAfter("member 0 11; raise 11"))
+                .singleElement()
+                .asString()
+                .startsWith("The strategies on BTCUSDT.usdm#1 may use another strategy's leverage");
+        assertThat(warningsAfter("call 1 leverage 0 2")).hasSize(1);
+        assertThat(warningsAfter("stop 2; start 2")).isEmpty();
+    }
+
+    private List<String> warningsAfter(String lines) {
+        headline(lines);
+        return TradingStatus.of(world.host().state()).warnings();
     }
 
     @Test

@@ -29,12 +29,12 @@ import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.headline.Headline;
 import io.lockstep.statemachine.headline.Obstacles;
+import io.lockstep.statemachine.headline.ShardWarning;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -69,9 +69,6 @@ final class EntryWatch {
     /** Where an operator has withdrawn the strategies' requests. The operator's own requests are all higher, and replace none. */
     private final Set<Integer> overriddenInstruments = new HashSet<>();
 
-    /** By shard. Level 9 stores only the latest request, which holds after the raise until a strategy repeats its own. */
-    private final Map<Integer, Integer> inheritedLeverage = new HashMap<>();
-
     private long hookResponses;
     private long firstCheckedOrderId;
 
@@ -101,14 +98,6 @@ final class EntryWatch {
                         .keySet()
                         .removeIf(id -> retired.scopeKind() == Scope.STRATEGY && retired.scopeId() == id));
         if (!step.state().levels().has(Behaviour.OWNED_MONEY)) {
-            IntStream.range(0, TradedWorld.SHARDS)
-                    .mapToObj(step.state().shards()::find)
-                    .filter(Objects::nonNull)
-                    .forEach(shard -> inheritedLeverage.put(
-                            shard.shardId(), shard.leverageRequest().leverage()));
-        }
-        if (!step.isChecked()) {
-            firstCheckedOrderId = step.state().orders().nextOrderId();
         } else {
             step.onOutputs(new ProposalRejectedDecoder(), rejection -> checkRejection(rejection, step));
             step.onOutputs(new FillAppliedDecoder(), fill -> checkLeverage(fill, step.state()));
@@ -162,13 +151,12 @@ final class EntryWatch {
         }
         final Long requested = requestedLeverage.get(order.strategyId());
         final int leverage = fills.of(fill).leverage();
-        final var owner = order.shard().owners().get(order.strategyId());
-        final boolean isInherited = inheritedLeverage.getOrDefault(fill.shardId(), 0) == leverage
-                && (owner.leverage() == 0 || owner.hasInheritedLeverage());
         if (requested != null
                 && requested != leverage
-                && !isInherited
-                && order.side().sign() * pnl.units(Owner.of(order)) > 0) {
+                && order.side().sign() * pnl.units(Owner.of(order)) > 0
+                && new ShardWarning.Finder(state)
+                        .of(order.shard())
+                        .noneMatch(ShardWarning.INHERITED_LEVERAGE::equals)) {
             observer.onViolation(
                     Checker.ENTERED,
                     Owner.of(order) + " has requested leverage " + requested + ", but order " + order.orderId()

@@ -77,6 +77,7 @@ record ShardAlerts(EngineState state, Names names, ScopeLabels labels) {
             case UNREADABLE_RULES -> alert(shard, warning, Topic.DELISTING, name + "/rules", "");
             case CLOSED -> alert(shard, warning, Topic.DELISTING, name + "/closed", "");
             case LEVERAGE -> alert(shard, warning, Topic.MARGIN, name + "/leverage", margin.text() + ". ");
+            case INHERITED_LEVERAGE -> alert(shard, warning, Topic.MARGIN, name + "/inherited-leverage", "");
             case NEAR_LIQUIDATION ->
                 alert(
                         shard,

@@ -20,6 +20,7 @@ import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.risk.RiskEngine;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.time.Timers;
+import io.lockstep.statemachine.engine.venue.SharedLeverage;
 import org.jspecify.annotations.Nullable;
 
 /** The in-memory bus: brings what happens to the strategies that asked for it, in the order of their numbers. */
@@ -357,6 +358,7 @@ public final class StrategyRuntime implements OrderListener {
             calculations.abandonAll();
         }
         slot.context().bars().begin();
+        SharedLeverage.dropInherited(slot);
         agenda.expect(0);
         call(slot, slot, 0, 0, (to, _, _, _) -> to.onStart());
     }

@@ -8,6 +8,7 @@ import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.protection.OwnerStops;
+import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.strategy.StrategyRegistry;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,29 @@ public final class SharedLeverage {
                 }
             }
         }
+    }
+
+    /** A strategy that starts again makes its own request, if it has one. */
+    public static void dropInherited(StrategySlot slot) {
+        for (int i = 0; i < slot.shards().end(); i++) {
+            final var owners = slot.shards().get(i).owners();
+            if (owners.includes(slot.strategyId())
+                    && owners.get(slot.strategyId()).hasInheritedLeverage()) {
+                owners.get(slot.strategyId()).setLeverage(MarginMode.CROSS, 0);
+            }
+        }
+    }
+
+    /** Whether a running strategy has inherited a request that another strategy on the shard may have made. */
+    public static boolean isUncertain(StrategyRegistry strategies, Shard shard) {
+        int count = 0;
+        boolean isInherited = false;
+        for (Owner owner = shard.owners().operator().next(); owner != null; owner = owner.next()) {
+            final StrategySlot slot = strategies.find(owner.id());
+            count += slot == null ? 0 : 1;
+            isInherited |= slot != null && !slot.isStopped() && owner.hasInheritedLeverage();
+        }
+        return isInherited && count > 1;
     }
 
     /** Whether a strategy has requested other settings than the shard has now. */
