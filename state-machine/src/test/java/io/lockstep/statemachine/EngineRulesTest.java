@@ -141,15 +141,19 @@ final class EngineRulesTest {
                 .noneMatch(check -> check.getOriginOwner().getPackageName().endsWith(".engine.exit"));
     }
 
-    /** Levels 9 and 10 share one set of exit rules, and differ only at these places. */
+    /** Levels 9 to 11 share one set of exit rules, and differ only at these places. */
     @Test
     void shouldAddNoDifferenceBetweenTheLevelsOfTodaysExitRules() {
         final Set<String> checks = Set.of(
-                "TradeEnds.apply", "ExitRules.endTrades", "ExitRules.separateMoney", "ShardOwners.countWaitingEntries");
+                "TradeEnds.apply",
+                "ExitRules.endTrades",
+                "ExitRules.separateMoney",
+                "ExitRules.completeExits",
+                "ShardOwners.countWaitingEntries");
 
         assertThat(CLASSES.stream().flatMap(type -> type.getMethodCallsFromSelf().stream()))
                 .filteredOn(call -> checks.contains(call.getTargetOwner().getSimpleName() + "." + call.getName()))
-                .hasSize(18);
+                .hasSize(21);
     }
 
     @Test

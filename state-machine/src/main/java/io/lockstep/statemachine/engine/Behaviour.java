@@ -370,7 +370,11 @@ public enum Behaviour {
     BOOKMARKED_FUNDING(
             11,
             "An account's bookmark lists the latest funding payments as well as the transfers.",
-            "A gateway that took over could book one of the rows that share an id twice, and miss another.");
+            "A gateway that took over could book one of the rows that share an id twice, and miss another."),
+    COMPLETE_EXITS(
+            11,
+            "A close of a whole shard also takes what a cancelled entry still fills. A trade that another owner ends stays closed, even if its own close had begun. A limit target waits in the engine if a farther one leaves it less than the minimum order.",
+            "The close left that quantity with another owner. A target that had waited behind a reversal opened the trade again. The limit target missed its price.");
 
     private final int level;
     private final String what;

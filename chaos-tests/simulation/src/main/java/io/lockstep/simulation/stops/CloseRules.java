@@ -4,7 +4,6 @@ import io.lockstep.codecs.log.BotDecisionDecoder;
 import io.lockstep.codecs.log.IntentKind;
 import io.lockstep.codecs.log.StrategyAction;
 import io.lockstep.codecs.log.StrategyCommandDecoder;
-import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.simulation.stops.Verdicts.Duty;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.Exemption;
@@ -63,9 +62,6 @@ final class CloseRules {
     /** The owners whose own orders have filled since the last review. */
     private final Set<Holding> traders = new HashSet<>();
 
-    /** The owners who have set a target while market orders were already taking their position. It is for their next trade. */
-    private final Set<Holding> withNextTarget = new HashSet<>();
-
     CloseRules(CellRecord cell) {
         this.cell = cell;
     }
@@ -122,18 +118,7 @@ final class CloseRules {
     }
 
     void onTarget(int shardId, int owner) {
-        final Holding holding = cell.shards.get(shardId).holding(owner);
-        endedSides.put(holding, 0);
-        if (holding.shard.orders().anyMatch(each -> isTaking(each, holding))) {
-            withNextTarget.add(holding);
-        }
-    }
-
-    private static boolean isTaking(Order order, Holding holding) {
-        return !order.isEnded
-                && order.terms.type() == OrderType.MARKET
-                && holding.against(order.side) > 0
-                && (order.holding == holding || order.terms.isForShard());
+        endedSides.put(cell.shards.get(shardId).holding(owner), 0);
     }
 
     /** An addition's late fill is closed too, unless a portfolio may have set a new target since. */
@@ -153,9 +138,8 @@ final class CloseRules {
         closes.removeIf(each -> each.holding.shard == shard && isFinished(each, listed));
         for (Holding holding : shard.holdings) {
             final int side = Long.signum(shard.inSteps(holding.lots()));
-            final int before = Objects.requireNonNullElse(sides.put(holding, isLeaving(holding) ? 0 : side), 0);
-            final boolean keepsTarget = side == 0 && withNextTarget.remove(holding);
-            if (!traders.remove(holding) && before != 0 && side == 0 && !holding.isOperator() && !keepsTarget) {
+            final int before = Objects.requireNonNullElse(sides.put(holding, side), 0);
+            if (!traders.remove(holding) && before != 0 && side == 0 && !holding.isOperator()) {
                 end(holding, before);
             }
             if (side != 0 && closes.stream().noneMatch(each -> each.holding == holding)) {
@@ -163,15 +147,6 @@ final class CloseRules {
             }
             holding.orders.stream().filter(CloseRules::isEntry).forEach(this::reviewEntry);
         }
-    }
-
-    /** A portfolio that is itself closing or reversing its position, or has only a remainder, keeps the target of its next trade. */
-    private boolean isLeaving(Holding holding) {
-        return holding.isPortfolio
-                && ((holding.hadStop && !holding.hasArmedStop())
-                        || holding.isTooSmall(holding.exitSide())
-                        || holding.dueLots(holding.exitSide()) > 0
-                        || closes.stream().anyMatch(each -> each.holding == holding));
     }
 
     private void end(Holding holding, int side) {

@@ -247,6 +247,14 @@ public final class StopChecker {
         }
     }
 
+    /** A stop-limit that waits can become a market order without an event. */
+    private void noteDroppedLimit(Order stop, UserView view) {
+        if (stop.terms.type() == OrderType.STOP_LIMIT && view.isOpen(stop.id)) {
+            backstops.checkLimit(stop, view.order(stop.id));
+            stop.terms = view.order(stop.id);
+        }
+    }
+
     private void onCancel(CancelAttemptDecoder cancel) {
         final Order order = cell.orders.get(cancel.orderId());
         if (order != null && order.attempt == cancel.attempt() && !order.isCancelling) {
@@ -295,6 +303,7 @@ public final class StopChecker {
             for (Holding holding : shard.holdings) {
                 if (holding.units != 0 || !holding.orders.isEmpty()) {
                     holding.coverWithReleasedStops();
+                    holding.orders.forEach(order -> noteDroppedLimit(order, view));
                     exits.review(holding, listed, view);
                     holding.orders.removeIf(order -> order.isEnded);
                     backstops.review(holding);

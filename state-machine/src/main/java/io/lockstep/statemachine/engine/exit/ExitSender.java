@@ -193,6 +193,8 @@ final class ExitSender {
             return true;
         } else if (isWhole) {
             onBelowMinimum(exit, reason);
+        } else if (Room.isBehindFartherLimit(exit) && risk.exitRules().completeExits()) {
+            return dropLimit(exit);
         } else {
             pause(exit, reason, SECOND_NS);
         }

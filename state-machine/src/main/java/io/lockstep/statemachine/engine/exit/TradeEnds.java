@@ -230,7 +230,7 @@ final class TradeEnds {
         return false;
     }
 
-    /** A portfolio that is itself leaving the position has no entry for it, and keeps the target of its next trade. */
+    /** A portfolio that is itself leaving the position has no entry for it, and keeps a target in the opposite direction. */
     private void abandon(Shard shard, Owner owner, int side, boolean isForced) {
         if (!apply()) {
             return;
@@ -238,7 +238,12 @@ final class TradeEnds {
         final PortfolioLeg leg = owner.leg();
         if (leg != null) {
             final Target target = leg.target();
-            if (target.isClosingOut() || target.isManual() || (target.isPending() && side * target.value() <= 0)) {
+            if (target.isManual() || (target.isPending() && side * target.value() <= 0)) {
+                return;
+            } else if (target.isClosingOut()) {
+                if (rules.completeExits()) {
+                    target.drop(); // it would open the same trade again
+                }
                 return;
             }
             leg.abandonTarget();
@@ -278,14 +283,18 @@ final class TradeEnds {
 
     void onFill(SyntheticOrder order, long lots) {
         if (lots > 0 && order.reason() == RejectReason.TRADE_ENDED) {
-            closeLateFill(order, lots);
+            // A close of the whole shard would take this fill first, and leave as much of another owner's position.
+            if (!(rules.completeExits()
+                    && extendShardClose(order.shard(), order.side().opposite(), lots))) {
+                closeLateFill(order, lots);
+            }
         } else if (order.role().reduces() || order.isBackstop()) {
             extendShardClose(order.shard(), order.side().opposite(), lots);
         }
     }
 
-    /** The exit of an offsetting owner enlarges the net position, and so the close that covered all of it. */
-    private void extendShardClose(Shard shard, Side side, long lots) {
+    /** A fill that enlarges the net position also enlarges the close that covered all of it. Returns whether there is such a close. */
+    private boolean extendShardClose(Shard shard, Side side, long lots) {
         final long netLots = Holdings.lots(shard, Owner.ANY, side);
         long closingLots = 0;
         for (SyntheticOrder order = shard.orders().first(); order != null && netLots > 0; order = order.nextInShard()) {
@@ -294,9 +303,11 @@ final class TradeEnds {
                             ? order.leavesLots()
                             : 0;
         }
-        if (closingLots > 0 && closingLots < netLots && closingLots + lots >= netLots && apply()) {
+        final boolean isOutgrown = closingLots > 0 && closingLots < netLots && closingLots + lots >= netLots && apply();
+        if (isOutgrown) {
             exits.close(shard, Owner.OPERATOR, Owner.ANY, netLots - closingLots, true);
         }
+        return isOutgrown;
     }
 
     /** An entry of an ended trade has filled before its cancellation. A portfolio's next trade takes the fill over. */
