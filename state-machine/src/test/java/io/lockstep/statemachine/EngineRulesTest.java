@@ -148,12 +148,12 @@ final class EngineRulesTest {
                 "TradeEnds.apply",
                 "ExitRules.endTrades",
                 "ExitRules.separateMoney",
-                "ExitRules.completeExits",
+                "ShardOwners.completeExits",
                 "ShardOwners.countWaitingEntries");
 
         assertThat(CLASSES.stream().flatMap(type -> type.getMethodCallsFromSelf().stream()))
                 .filteredOn(call -> checks.contains(call.getTargetOwner().getSimpleName() + "." + call.getName()))
-                .hasSize(21);
+                .hasSize(22);
     }
 
     @Test

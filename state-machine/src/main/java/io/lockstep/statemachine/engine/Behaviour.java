@@ -373,7 +373,7 @@ public enum Behaviour {
             "A gateway that took over could book one of the rows that share an id twice, and miss another."),
     COMPLETE_EXITS(
             11,
-            "A close of a whole shard also takes what a cancelled entry still fills. A trade that another owner ends stays closed, even if its own close had begun. A limit target waits in the engine if a farther one leaves it less than the minimum order.",
+            "A close of a whole shard also takes what a cancelled entry still fills. A trade that another owner ends stays closed, even if its own close had begun or it was below the minimum order. A limit target waits in the engine if a farther one leaves it less than the minimum order.",
             "The close left that quantity with another owner. A target that had waited behind a reversal opened the trade again. The limit target missed its price.");
 
     private final int level;

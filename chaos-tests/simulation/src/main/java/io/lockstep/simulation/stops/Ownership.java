@@ -214,6 +214,7 @@ record Ownership(CellRecord cell, Division division) {
                                 && units < 0
                                 && holding.isOperator()
                                 && (order.terms.isReduceOnly()
+                                        || order.terms.onlyReduces()
                                         || (order.terms.isForShard() && Division.sellsCapital(holding.shard, view)))
                         ? 0
                         : rest - goneUnits);

@@ -193,7 +193,7 @@ final class ExitSender {
             return true;
         } else if (isWhole) {
             onBelowMinimum(exit, reason);
-        } else if (Room.isBehindFartherLimit(exit) && risk.exitRules().completeExits()) {
+        } else if (Room.isBehindFartherLimit(exit) && shard.owners().completeExits()) {
             return dropLimit(exit);
         } else {
             pause(exit, reason, SECOND_NS);

@@ -188,7 +188,7 @@ final class TradeEnds {
     /** The whole shard is being closed. */
     void abandonAll(Shard shard) {
         for (Owner owner = shard.owners().operator(); owner != null; owner = owner.next()) {
-            final int side = Transfers.tradeSide(shard, owner, shard.owners().units(owner.id()));
+            final int side = Transfers.heldSide(shard, owner, shard.owners().units(owner.id()));
             if (side != 0) {
                 endHedge(shard, owner.hedge());
                 abandon(shard, owner, side, true);
@@ -241,7 +241,7 @@ final class TradeEnds {
             if (target.isManual() || (target.isPending() && side * target.value() <= 0)) {
                 return;
             } else if (target.isClosingOut()) {
-                if (rules.completeExits()) {
+                if (shard.owners().completeExits()) {
                     target.drop(); // it would open the same trade again
                 }
                 return;
@@ -284,7 +284,7 @@ final class TradeEnds {
     void onFill(SyntheticOrder order, long lots) {
         if (lots > 0 && order.reason() == RejectReason.TRADE_ENDED) {
             // A close of the whole shard would take this fill first, and leave as much of another owner's position.
-            if (!(rules.completeExits()
+            if (!(order.shard().owners().completeExits()
                     && extendShardClose(order.shard(), order.side().opposite(), lots))) {
                 closeLateFill(order, lots);
             }

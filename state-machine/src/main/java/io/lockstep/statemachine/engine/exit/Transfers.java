@@ -65,15 +65,22 @@ final class Transfers {
     /** The sign of an owner's trade with this position; 0 for a remainder. */
     static int tradeSide(Shard shard, Owner owner, long units) {
         final PortfolioLeg leg = owner.leg();
-        return leg != null
-                ? leg.trade().side()
-                : Long.signum(
-                        OrderSizes.toStep(shard, units / shard.instrument().unitsPerLot()));
+        return leg != null ? leg.trade().side() : sideInSteps(shard, units);
+    }
+
+    /** The same, but a quantity below the minimum order counts too, because it may be the first fill of a trade. */
+    static int heldSide(Shard shard, Owner owner, long units) {
+        final int side = tradeSide(shard, owner, units);
+        return side == 0 && shard.owners().completeExits() ? sideInSteps(shard, units) : side;
+    }
+
+    private static int sideInSteps(Shard shard, long units) {
+        return Long.signum(OrderSizes.toStep(shard, units / shard.instrument().unitsPerLot()));
     }
 
     /** To be called before a change of an owner's position, and followed by {@link TradeEnds#afterTransfer}. */
     static void markIfReduced(Shard shard, Owner owner, long units) {
-        final int side = tradeSide(shard, owner, owner.position().units());
+        final int side = heldSide(shard, owner, owner.position().units());
         if (side * Long.signum(units) < 0) {
             owner.markReduced(side);
         }

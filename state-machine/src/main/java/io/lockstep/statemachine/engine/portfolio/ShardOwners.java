@@ -37,6 +37,11 @@ public final class ShardOwners {
         return levels.has(Behaviour.ENDED_TRADES);
     }
 
+    /** Whether the exit rules have the corrections of {@link Behaviour#COMPLETE_EXITS}. */
+    public boolean completeExits() {
+        return levels.has(Behaviour.COMPLETE_EXITS);
+    }
+
     /** The strategies follow by {@link Owner#next}. */
     public Owner operator() {
         return operator;

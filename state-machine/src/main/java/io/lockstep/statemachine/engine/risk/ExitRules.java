@@ -86,11 +86,6 @@ public final class ExitRules {
         return levels.has(Behaviour.OWNED_MONEY);
     }
 
-    /** False below behaviour level 11. */
-    public boolean completeExits() {
-        return levels.has(Behaviour.COMPLETE_EXITS);
-    }
-
     /** Whether a halt keeps an owner's exits from being sent. */
     public boolean areSuspended(Shard shard, int strategyId) {
         for (RiskScope scope : scopes.of(shard, strategyId)) {
