@@ -58,9 +58,8 @@ public final class StandIns {
 
     /** The same rules, under which the engine rejects entries. An announced expiry is kept. */
     public static FeedInstrument unreadable(FeedInstrument last) {
-        return last.terms().expiryNs() == 0
-                ? last.withTerms(last.terms().withExpiry(Instrument.UNREADABLE_RULES_NS))
-                : last;
+        return last.withTerms(last.terms()
+                .withExpiry(Instrument.unreadableRulesExpiry(last.terms().expiryNs())));
     }
 
     private static FeedInstrument of(InstrumentKey key, Units units) {

@@ -1,6 +1,5 @@
 package io.lockstep.statemachine.headline;
 
-import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
@@ -241,7 +240,7 @@ public final class Obstacles {
         } else if (instrument.status() != InstrumentStatus.TRADING
                 || (instrument.expiryNs() != 0 && nowNs >= instrument.expiryNs())) {
             return Obstacle.INSTRUMENT_CLOSED;
-        } else if (instrument.isDelisting() && state.levels().has(Behaviour.VENUE_EVENTS)) {
+        } else if (instrument.rejectsEntries(state.levels())) {
             return instrument.hasUnreadableRules() ? Obstacle.UNREADABLE_RULES : Obstacle.DELISTING;
         } else if (SharedLeverage.isBlocked(state.shards(), shard, strategyId)) {
             return Obstacle.SHARED_LEVERAGE;

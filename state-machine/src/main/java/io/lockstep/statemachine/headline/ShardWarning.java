@@ -118,9 +118,7 @@ public enum ShardWarning {
                                 case HEDGE_REST -> hedges(shard).anyMatch(position -> hasRest(position, shard));
                                 case DIFFERENT_ASSETS ->
                                     withDifferentAssets(state, shard).findAny().isPresent();
-                                case DELISTING ->
-                                    endsSoon(shard.instrument())
-                                            && !shard.instrument().hasUnreadableRules();
+                                case DELISTING -> endsSoon(shard.instrument());
                                 case UNREADABLE_RULES -> shard.instrument().hasUnreadableRules();
                                 case CLOSED -> lots != 0 && shard.instrument().status() != InstrumentStatus.TRADING;
                                 case LEVERAGE ->
@@ -145,7 +143,9 @@ public enum ShardWarning {
         /** A perpetual has an expiry only once its delisting is announced. A dated future always has one. */
         private boolean endsSoon(Instrument instrument) {
             final long leftNs = instrument.expiryNs() - nowNs;
-            return leftNs > 0 && (!instrument.kind().isDated() || leftNs < FUTURE_NOTICE_NS);
+            return leftNs > 0
+                    && instrument.expiryNs() != Instrument.UNREADABLE_RULES_NS
+                    && (!instrument.kind().isDated() || leftNs < FUTURE_NOTICE_NS);
         }
 
         /** Each owner's stop is rounded down by itself, so remainders that add up to a whole step count too. */

@@ -2,6 +2,8 @@ package io.lockstep.venue.server;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.codecs.log.InstrumentKind;
+import io.lockstep.gatewayingress.feed.StandIns;
+import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.venue.exchange.account.Execution;
 import io.lockstep.venue.exchange.account.FundingPayments;
 import io.lockstep.venue.exchange.account.PaperAccount;
@@ -225,6 +227,9 @@ final class UsdmJson implements MarketJson {
 
     private static long deliveryMs(Listing listing) {
         final long expiryNs = listing.rules().terms().expiryNs();
+        if (Instrument.marksUnreadableRules(expiryNs)) {
+            return StandIns.EXPIRY_MS;
+        }
         return expiryNs == 0 ? NEVER_MS : VenueTime.toMs(expiryNs);
     }
 }

@@ -12,6 +12,7 @@ import io.lockstep.gatewayingress.feed.Refusals;
 import io.lockstep.gatewayingress.feed.StandIns;
 import io.lockstep.gatewayingress.feed.protocol.RulesException;
 import io.lockstep.process.net.Mailbox;
+import io.lockstep.statemachine.engine.market.Instrument;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,6 +86,17 @@ final class RulesWatchTest {
         listed.set(List.of(finer));
         pass(PERIOD_NS);
         assertThat(changed).containsExactly(finer);
+    }
+
+    @Test
+    void shouldMarkUnreadableRulesAndKeepARealExpiry() {
+        final long expiryNs = TimeUnit.DAYS.toNanos(20_000);
+        final FeedInstrument dated = withStep(1).withTerms(withStep(1).terms().withExpiry(expiryNs));
+        final FeedInstrument marked = StandIns.unreadable(dated);
+
+        assertThat(Instrument.marksUnreadableRules(expiryNs)).isFalse();
+        assertThat(marked.terms().expiryNs()).isEqualTo(expiryNs + 1).matches(Instrument::marksUnreadableRules);
+        assertThat(StandIns.unreadable(marked)).isEqualTo(marked);
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.lockstep.events.alerts;
 
 import io.lockstep.events.EpochNanos;
-import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
@@ -14,6 +13,7 @@ import io.lockstep.statemachine.engine.venue.MarginStatus;
 import io.lockstep.statemachine.headline.MarginNeed;
 import io.lockstep.statemachine.headline.ShardWarning;
 import io.lockstep.statemachine.wire.Names;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /** Turns each {@link ShardWarning} into an alert, with its figures, and finds the strategies whose shards are no longer selected anew. */
@@ -107,15 +107,14 @@ record ShardAlerts(EngineState state, Names names, ScopeLabels labels) {
 
     private Alert delisting(Shard shard) {
         final Instrument instrument = shard.instrument();
-        final boolean blocksEntries =
-                !instrument.kind().isDated() && state.levels().has(Behaviour.VENUE_EVENTS);
+        final boolean blocksEntries = instrument.rejectsEntries(state.levels());
         return new Alert(
                 Topic.DELISTING,
                 names.shard(shard.shardId()),
                 Severity.WARNING,
                 labels.of(Scope.SHARD, shard.shardId()),
                 "Trading in " + names.instrument(instrument.instrumentId()) + " ends at "
-                        + EpochNanos.toInstant(instrument.expiryNs()),
+                        + EpochNanos.toInstant(instrument.expiryNs()).truncatedTo(ChronoUnit.MILLIS),
                 (blocksEntries ? "Entries are rejected. " : "") + ShardWarning.DELISTING.advice());
     }
 }

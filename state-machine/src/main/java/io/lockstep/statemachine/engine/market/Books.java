@@ -44,8 +44,7 @@ public final class Books {
             return definition;
         }
         final InstrumentTerms last = book.instrument().terms();
-        return InstrumentTerms.of(
-                last, definition.status(), last.expiryNs() == 0 ? definition.expiryNs() : last.expiryNs());
+        return InstrumentTerms.of(last, definition.status(), Instrument.unreadableRulesExpiry(last.expiryNs()));
     }
 
     private RejectReason defineFully(InstrumentDefinition definition) {

@@ -1,5 +1,7 @@
 package io.lockstep.statemachine.engine.market;
 
+import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Money;
 
 /**
@@ -14,9 +16,10 @@ public final class Instrument {
     /** Amounts of every asset are in 10 to the power of this. */
     public static final int UNIT_EXPONENT = -8;
 
-    /** The expiry of an instrument whose rules a feed cannot read. It is centuries away, and stops entries like a delisting. */
+    /** The expiry of an instrument that has none, while a feed cannot read its rules. It is centuries away, and stops entries like a delisting. */
     public static final long UNREADABLE_RULES_NS = 9_000_000_000_000_000_000L;
 
+    private static final long MILLISECOND_NS = 1_000_000;
     private static final int MAX_EXPONENT = 18;
     private static final long MAX_PPM = 10_000_000;
 
@@ -273,12 +276,25 @@ public final class Instrument {
     }
 
     public boolean hasUnreadableRules() {
-        return expiryNs() == UNREADABLE_RULES_NS;
+        return marksUnreadableRules(expiryNs());
+    }
+
+    public static boolean marksUnreadableRules(long expiryNs) {
+        return expiryNs == UNREADABLE_RULES_NS || expiryNs % MILLISECOND_NS == 1;
+    }
+
+    /** The expiry that marks an instrument's rules as unreadable. Exchanges state whole milliseconds, so a real one gains a nanosecond. */
+    public static long unreadableRulesExpiry(long lastNs) {
+        return lastNs == 0 || lastNs == UNREADABLE_RULES_NS
+                ? UNREADABLE_RULES_NS
+                : lastNs - lastNs % MILLISECOND_NS + 1;
     }
 
     /** Only a dated future has an expiry before its delisting is announced. */
-    public boolean isDelisting() {
-        return expiryNs() != 0 && !kind().isDated();
+    public boolean rejectsEntries(Levels levels) {
+        return kind().isDated()
+                ? hasUnreadableRules() && levels.has(Behaviour.UNREADABLE_RULES)
+                : expiryNs() != 0 && levels.has(Behaviour.VENUE_EVENTS);
     }
 
     public String symbol() {

@@ -1,17 +1,16 @@
 package io.lockstep.statemachine.engine.risk;
 
-import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.venue.LeverageRequest;
 
-/** Checks an order that adds risk against an announced delisting, and against the leverage at the venue. */
+/** Checks an order that adds risk against an announced delisting or unreadable rules, and against the leverage at the venue. */
 record EntryChecks(EngineClock clock, RiskScopes scopes, Levels levels, Checks checks) {
     RejectReason check(CheckedOrder order) {
         final Shard shard = order.shard();
-        if (shard.instrument().isDelisting() && levels.has(Behaviour.VENUE_EVENTS)) {
+        if (shard.instrument().rejectsEntries(levels)) {
             checks.flag(Check.LISTED, false);
             return RejectReason.DELISTING;
         }
