@@ -42,7 +42,7 @@
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="io.lockstep.codecs.log" id="1101" version="7" semanticVersion="1.4"
+                   package="io.lockstep.codecs.log" id="1101" version="8" semanticVersion="1.4"
                    description="Inputs" byteOrder="littleEndian">
     <xi:include href="types.xml"/>
     <types>
@@ -640,6 +640,9 @@
         <field name="notSentCode" id="12" type="uint8" sinceVersion="7" description="Why the gateway could not send an order now, as in a NOT_SENT report; 0 if it could."/>
         <group name="killFiles" id="6" sinceVersion="5" description="The shards whose orders a kill file of the gateway blocks. May be omitted.">
             <field name="shardId" id="7" type="ShardId" description="65535 for the whole account."/>
+        </group>
+        <group name="obstructedShards" id="13" sinceVersion="8" description="The shards to which notSentCode applies. Empty or omitted for the whole account.">
+            <field name="shardId" id="14" type="ShardId"/>
         </group>
     </sbe:message>
 

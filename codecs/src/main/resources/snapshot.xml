@@ -265,6 +265,10 @@
         <field name="notSentCode" id="1" type="uint8"/>
     </sbe:message>
 
+    <sbe:message name="ObstructedShardRow" id="154" sinceVersion="4" description="A shard to which the latest SendObstacleRow is confined.">
+        <field name="shardId" id="1" type="ShardId"/>
+    </sbe:message>
+
     <sbe:message name="EnvironmentRow" id="32" sinceVersion="3" description="Of the latest account, if it is known.">
         <field name="environment" id="1" type="VenueEnvironment"/>
     </sbe:message>

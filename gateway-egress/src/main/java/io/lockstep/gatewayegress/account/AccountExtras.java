@@ -11,6 +11,7 @@ import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.protocol.ProtocolSession;
 import io.lockstep.statemachine.engine.order.NotSentCause;
+import java.util.List;
 import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ final class AccountExtras implements LeaseExtras {
     private final UncoveredPositions uncovered;
     private @Nullable AccountWatch watch;
     private int notSentCode;
+    private List<Integer> obstructedShards = List.of();
 
     /** @param shards a live view */
     AccountExtras(
@@ -83,14 +85,19 @@ final class AccountExtras implements LeaseExtras {
     @Override
     public void describe(LeaseRequestEncoder request) {
         notSentCode = watch == null ? 0 : NotSentCause.NOT_READY.code();
+        obstructedShards = List.of();
         request.notSentCode((short) notSentCode);
     }
 
     @Override
     public boolean pollStatus(long nowNs) {
         final int reportedCode = notSentCode;
+        final List<Integer> reportedShards = obstructedShards;
         notSentCode = watch == null ? 0 : watch.notSentCode(nowNs);
-        return notSentCode != reportedCode;
+        obstructedShards = watch != null && notSentCode == NotSentCause.EXITS_ONLY.code()
+                ? watch.obstructedShards(nowNs)
+                : List.of();
+        return notSentCode != reportedCode || !obstructedShards.equals(reportedShards);
     }
 
     @Override
@@ -100,6 +107,8 @@ final class AccountExtras implements LeaseExtras {
                     .hasBookmark((short) (books.hasMark() && !books.isRecovering() ? 1 : 0))
                     .notSentCode((short) notSentCode)
                     .isRefused((short) (watch.problem().isEmpty() ? 0 : 1));
+            final var group = renewal.obstructedShardsCount(obstructedShards.size());
+            obstructedShards.forEach(shardId -> group.next().shardId(shardId));
         }
     }
 

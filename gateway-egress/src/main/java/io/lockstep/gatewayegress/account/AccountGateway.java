@@ -36,6 +36,9 @@ import org.slf4j.LoggerFactory;
 public final class AccountGateway implements OutboxListener, VenueSession.Listener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AccountGateway.class);
 
+    /** The list must fit into a lease's renewal. */
+    private static final int MAX_OBSTRUCTED_SHARDS = 200;
+
     private enum State {
         NO_LEASE,
         RECONCILING,
@@ -182,8 +185,15 @@ public final class AccountGateway implements OutboxListener, VenueSession.Listen
         return switch (((ProtocolSession) session).previewOrder(atNs)) {
             case OVER_BUDGET -> NotSentCause.OVER_BUDGET;
             case TOLD_TO_WAIT -> NotSentCause.THROTTLED;
-            case NOW -> sender.isDiskNearlyFull() || unreadable.stopsEntries(atNs) ? NotSentCause.EXITS_ONLY : null;
+            case NOW ->
+                sender.isDiskNearlyFull() || !unreadable.stoppedShards(atNs).isEmpty() ? NotSentCause.EXITS_ONLY : null;
         };
+    }
+
+    /** The shards to which the obstacle EXITS_ONLY is confined; empty if it applies to all. */
+    List<Integer> obstructedShards(long atNs) {
+        final List<Integer> stopped = unreadable.stoppedShards(atNs);
+        return sender.isDiskNearlyFull() || stopped.size() > MAX_OBSTRUCTED_SHARDS ? List.of() : stopped;
     }
 
     boolean hasLease() {

@@ -125,6 +125,10 @@ public final class AccountWatch {
         return cause == null ? 0 : cause.code();
     }
 
+    List<Integer> obstructedShards(long atNs) {
+        return gateway.obstructedShards(atNs);
+    }
+
     /** What needs attention, but does not prevent trading. A text stays the same while its cause lasts. */
     public List<String> warnings() {
         if (!gateway.hasLease()) {

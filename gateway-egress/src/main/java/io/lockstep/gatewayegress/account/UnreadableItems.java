@@ -74,7 +74,7 @@ final class UnreadableItems implements Skipping.Listener {
     private final Map<Listing, Long> readFrom = new HashMap<>();
     private long count;
     private long reviewNs;
-    private boolean stopsEntries;
+    private List<Integer> stoppedShards = List.of();
 
     /** @param shards a live view */
     UnreadableItems(Collection<VenueShard> shards, Predicate<VenueShard> hasUnreadableTerms) {
@@ -126,13 +126,17 @@ final class UnreadableItems implements Skipping.Listener {
         return lastSkips.isEmpty() ? null : obstacles(shard).findFirst().orElse(null);
     }
 
-    /** Whether any shard has an obstacle. The result is cached, because every duty cycle needs it. */
-    boolean stopsEntries(long nowNs) {
+    /** The ids of the shards with an obstacle. The result is cached, because every duty cycle needs it. */
+    List<Integer> stoppedShards(long nowNs) {
         if (nowNs >= reviewNs) {
             reviewNs = nowNs + REVIEW_NS;
-            stopsEntries = shards.stream().anyMatch(shard -> obstacle(shard) != null);
+            stoppedShards = shards.stream()
+                    .filter(shard -> obstacle(shard) != null)
+                    .map(VenueShard::shardId)
+                    .sorted()
+                    .toList();
         }
-        return stopsEntries;
+        return stoppedShards;
     }
 
     boolean affects(Kind kind, VenueShard shard) {

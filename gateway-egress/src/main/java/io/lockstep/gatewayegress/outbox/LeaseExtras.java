@@ -19,6 +19,7 @@ public interface LeaseExtras {
 
     default void describe(LeaseRequestEncoder request) {}
 
+    /** The renewal's kill files must be written already. */
     default void describe(LeaseRenewEncoder renewal) {}
 
     /** Returns whether the message was for this account. */

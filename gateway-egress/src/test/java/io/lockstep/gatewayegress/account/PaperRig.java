@@ -94,6 +94,9 @@ final class PaperRig implements AutoCloseable {
     /** The shard of each funding report, with repetitions. */
     final List<Integer> funding = new ArrayList<>();
 
+    /** Of the latest renewal. */
+    final List<Integer> obstructedShards = new ArrayList<>();
+
     long nowNs = 1_800_000_000 * SECOND_NS;
     long roundTripNs;
     long feeUnits;
@@ -361,6 +364,9 @@ final class PaperRig implements AutoCloseable {
         } else if (header.templateId() == LeaseRenewDecoder.TEMPLATE_ID) {
             final var renewal = new LeaseRenewDecoder().wrapAndApplyHeader(buffer, offset, header);
             reports.add(renewal.comparedNs() > 0 ? "BOOKMARK" : "RENEWAL");
+            renewal.killFiles();
+            obstructedShards.clear();
+            renewal.obstructedShards().forEach(each -> obstructedShards.add(each.shardId()));
         } else if (header.templateId() == TransferReportDecoder.TEMPLATE_ID) {
             final var report = new TransferReportDecoder().wrapAndApplyHeader(buffer, offset, header);
             transfers.put(report.transactionId(), report.asset() + " " + report.amountUnits());

@@ -433,12 +433,15 @@ final class UnreadableItemsTest {
         assertThat(rig.transfers.values()).containsExactlyInAnyOrder("XAA 100000000", "XAB 100000000", "XAC 100000000");
     }
 
-    /** The engine starts no slice of a hedged position while a gateway reports that it sends only exits. */
+    /** The engine starts no slice of a hedged position on a shard for which the gateway reports that it sends only exits. */
     private void assertOnlyOneShardIsStopped() {
         assertThat(rig.watch.warnings()).anyMatch(each -> each.startsWith("entries are stopped on shards [1]"));
         assertThat(rig.gateway.sendObstacle(rig.nowNs)).isEqualTo(NotSentCause.EXITS_ONLY);
+        assertThat(rig.gateway.extras().pollStatus(rig.nowNs)).isTrue();
+        rig.renew();
         assertThat(enters(1)).isFalse();
         assertThat(enters(0)).isTrue();
+        assertThat(rig.obstructedShards).containsExactly(1);
     }
 
     private boolean enters(int shardId) {

@@ -367,6 +367,10 @@ public enum Behaviour {
             11,
             "A feed that cannot read an instrument's trading rules can confirm the last ones. Entries are then rejected as before a delisting, and exits work.",
             "After a restart of the feed, such an instrument had no prices, so its stops did not trigger."),
+    OBSTRUCTED_SHARDS(
+            11,
+            "Unreadable account data pauses only the hedged positions with a leg on a shard that it may belong to.",
+            "One unreadable item kept all hedged positions of its account from growing."),
     BOOKMARKED_FUNDING(
             11,
             "An account's bookmark lists the latest funding payments as well as the transfers.",

@@ -7,6 +7,8 @@ import io.lockstep.codecs.log.FundingReportDecoder;
 import io.lockstep.codecs.log.GateClosedDecoder;
 import io.lockstep.codecs.log.LeaseReleaseDecoder;
 import io.lockstep.codecs.log.LeaseRenewDecoder;
+import io.lockstep.codecs.log.LeaseRenewDecoder.KillFilesDecoder;
+import io.lockstep.codecs.log.LeaseRenewDecoder.ObstructedShardsDecoder;
 import io.lockstep.codecs.log.LeaseRequestDecoder;
 import io.lockstep.codecs.log.MarginReportDecoder;
 import io.lockstep.codecs.log.OutboxResumeDecoder;
@@ -29,7 +31,8 @@ final class GatewayDispatcher {
     private final LeaseRequestDecoder leaseRequest = new LeaseRequestDecoder();
     private final SendHistoryView sendHistory = new SendHistoryView(leaseRequest);
     private final LeaseRenewDecoder leaseRenew = new LeaseRenewDecoder();
-    private final GroupView killFileGroup = new GroupView();
+    private final GroupView shardGroup = new GroupView();
+    private final IntArrayList obstructedShards = new IntArrayList();
     private final IntArrayList killFiles = new IntArrayList();
     private final LeaseReleaseDecoder leaseRelease = new LeaseReleaseDecoder();
     private final OutboxResumeDecoder outboxResume = new OutboxResumeDecoder();
@@ -130,19 +133,14 @@ final class GatewayDispatcher {
                 blockLength > LeaseRequestDecoder.supportsOwnerTagsEncodingOffset()
                         && message.supportsOwnerTags() == 1);
         if (reason == RejectReason.NONE && blockLength > LeaseRequestDecoder.notSentCodeEncodingOffset()) {
-            venues.onSendObstacle(sessionId, message.accountId(), message.notSentCode());
+            obstructedShards.clear();
+            venues.onSendObstacle(sessionId, message.accountId(), message.notSentCode(), obstructedShards);
         }
         return reason;
     }
 
     private RejectReason onLeaseRenew(long sessionId, LeaseRenewDecoder message, int blockLength, int limit) {
-        killFiles.clear();
-        if (killFileGroup.wrap(
-                message.buffer(), message.limit(), limit, LeaseRenewDecoder.KillFilesDecoder.sbeBlockLength())) {
-            for (LeaseRenewDecoder.KillFilesDecoder file : message.killFiles()) {
-                killFiles.addInt(file.shardId());
-            }
-        }
+        readShardGroups(message, limit);
         final VenueEnvironment environment = blockLength < LeaseRenewDecoder.supportsOwnerTagsEncodingOffset()
                 ? VenueEnvironment.UNKNOWN
                 : WireEnums.orFirst(ENVIRONMENTS, message.environmentRaw());
@@ -159,9 +157,26 @@ final class GatewayDispatcher {
                     message.accountId(), message.comparedNs(), message.hasBookmark() == 1, message.isRefused() == 1);
         }
         if (reason == RejectReason.NONE && blockLength > LeaseRenewDecoder.notSentCodeEncodingOffset()) {
-            venues.onSendObstacle(sessionId, message.accountId(), message.notSentCode());
+            venues.onSendObstacle(sessionId, message.accountId(), message.notSentCode(), obstructedShards);
         }
         return reason;
+    }
+
+    /** A renewal may end before either group. */
+    private void readShardGroups(LeaseRenewDecoder message, int limit) {
+        killFiles.clear();
+        obstructedShards.clear();
+        if (!shardGroup.wrap(message.buffer(), message.limit(), limit, KillFilesDecoder.sbeBlockLength())) {
+            return;
+        }
+        for (KillFilesDecoder file : message.killFiles()) {
+            killFiles.addInt(file.shardId());
+        }
+        if (shardGroup.wrap(message.buffer(), shardGroup.end(), limit, ObstructedShardsDecoder.sbeBlockLength())) {
+            for (ObstructedShardsDecoder shard : message.obstructedShards()) {
+                obstructedShards.addInt(shard.shardId());
+            }
+        }
     }
 
     private RejectReason onLeaseRelease(long sessionId, LeaseReleaseDecoder message) {

@@ -34,6 +34,7 @@ import io.lockstep.codecs.snapshot.LostStopRowDecoder;
 import io.lockstep.codecs.snapshot.MarketOriginRowDecoder;
 import io.lockstep.codecs.snapshot.MemberRowDecoder;
 import io.lockstep.codecs.snapshot.MessageHeaderDecoder;
+import io.lockstep.codecs.snapshot.ObstructedShardRowDecoder;
 import io.lockstep.codecs.snapshot.OrderFiltersRowDecoder;
 import io.lockstep.codecs.snapshot.OrderIdsRowDecoder;
 import io.lockstep.codecs.snapshot.OrderPurposeRowDecoder;
@@ -203,6 +204,7 @@ public final class SnapshotReader {
             case DepthRowDecoder.TEMPLATE_ID -> market.depth(wrap(new DepthRowDecoder(), buffer, at));
             case AccountRowDecoder.TEMPLATE_ID -> account(wrap(new AccountRowDecoder(), buffer, at));
             case MarketOriginRowDecoder.TEMPLATE_ID -> market.origin(wrap(new MarketOriginRowDecoder(), buffer, at));
+            case ObstructedShardRowDecoder.TEMPLATE_ID -> obstructed(wrap(new ObstructedShardRowDecoder(), buffer, at));
             case SendObstacleRowDecoder.TEMPLATE_ID -> sendObstacle(wrap(new SendObstacleRowDecoder(), buffer, at));
             case WithheldOutboxRowDecoder.TEMPLATE_ID -> withheld(wrap(new WithheldOutboxRowDecoder(), buffer, at));
             case EnvironmentRowDecoder.TEMPLATE_ID -> environment(wrap(new EnvironmentRowDecoder(), buffer, at));
@@ -349,6 +351,11 @@ public final class SnapshotReader {
 
     private int withheld(WithheldOutboxRowDecoder row) {
         latest(account).setWithheld(row.firstSequence(), row.contestedSinceNs());
+        return row.encodedLength();
+    }
+
+    private int obstructed(ObstructedShardRowDecoder row) {
+        latest(account).obstructedShards().addInt(row.shardId());
         return row.encodedLength();
     }
 

@@ -9,6 +9,7 @@ import io.lockstep.codecs.snapshot.EnvironmentRowEncoder;
 import io.lockstep.codecs.snapshot.LimitRowEncoder;
 import io.lockstep.codecs.snapshot.MarginMode;
 import io.lockstep.codecs.snapshot.MemberRowEncoder;
+import io.lockstep.codecs.snapshot.ObstructedShardRowEncoder;
 import io.lockstep.codecs.snapshot.PositionSide;
 import io.lockstep.codecs.snapshot.RecentOrderRowEncoder;
 import io.lockstep.codecs.snapshot.RefusalsRowEncoder;
@@ -204,6 +205,9 @@ public final class SnapshotWriter {
                 if (account.notSentCode() != 0) {
                     rows.done(rows.begin(new SendObstacleRowEncoder()).notSentCode((short) account.notSentCode()));
                 }
+                account.obstructedShards()
+                        .forEachInt(shardId -> rows.done(
+                                rows.begin(new ObstructedShardRowEncoder()).shardId(shardId)));
                 if (account.environment() != VenueEnvironment.UNKNOWN) {
                     rows.done(rows.begin(new EnvironmentRowEncoder())
                             .environment(

@@ -99,8 +99,12 @@ final class StoryReports {
                 .accountId(Integer.parseInt(w[1]))
                 .epoch(Long.parseLong(w[2]))
                 .acknowledgedSequence(Long.parseLong(w[3]));
+        final int obstructed = (int) option(w, "obstructed", -1);
         if (shardId >= 0) {
             renewal.killFilesCount(1).next().shardId(shardId);
+        } else if (obstructed >= 0) {
+            renewal.killFilesCount(0);
+            renewal.obstructedShardsCount(1).next().shardId(obstructed);
         }
         return renewal;
     }

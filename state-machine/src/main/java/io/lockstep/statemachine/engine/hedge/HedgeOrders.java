@@ -76,7 +76,7 @@ final class HedgeOrders {
     RejectReason checkSlice(HedgedPosition position, HedgeLeg leg, HedgeRole role, Side side, long lots) {
         final Shard shard = leg.shard();
         final boolean reduces = lots <= leg.freeLots(side);
-        final NotSentCause cause = NotSentCause.of(shard.account().notSentCode());
+        final NotSentCause cause = NotSentCause.of(shard.account().notSentCode(shard.shardId()));
         if (cause != NotSentCause.UNKNOWN && !(reduces && cause == NotSentCause.EXITS_ONLY)) {
             return cause.reason();
         }

@@ -11,6 +11,7 @@ import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.time.Timers;
+import org.agrona.collections.IntArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** Opens and releases hedged positions, and tracks those that the current input has changed. Each is stored with its owner on both shards. */
@@ -170,8 +171,12 @@ public final class Hedges {
     }
 
     /** Reviews the account's positions when its gateway becomes able or unable to send, so that no slice rests without a hedge. */
-    public void onSendObstacle(Slots<Shard> shards, Account account, int notSentCode) {
-        if (account.notSentCode() == notSentCode || !levels.has(Behaviour.HEDGED_POSITIONS)) {
+    public void onSendObstacle(Slots<Shard> shards, Account account, int notSentCode, IntArrayList shardIds) {
+        if (levels.has(Behaviour.OBSTRUCTED_SHARDS)
+                && !account.obstructedShards().equals(shardIds)) {
+            account.obstructedShards().clear();
+            account.obstructedShards().addAll(shardIds);
+        } else if (account.notSentCode() == notSentCode || !levels.has(Behaviour.HEDGED_POSITIONS)) {
             return;
         }
         account.setNotSentCode(notSentCode);

@@ -30,6 +30,7 @@ public final class Account {
     private final Bookmark bookmark = new Bookmark();
     private boolean isRefused;
     private int notSentCode;
+    private final IntArrayList obstructedShards = new IntArrayList();
     private boolean hasLeverageRequests;
     private final IntArrayList killFiles = new IntArrayList();
     long expiryTimerId = Timers.NONE;
@@ -225,6 +226,15 @@ public final class Account {
     /** The code of the cause for which the lease holder could not send an order now; 0 if it could. */
     public int notSentCode() {
         return notSentCode;
+    }
+
+    public int notSentCode(int shardId) {
+        return obstructedShards.isEmpty() || obstructedShards.containsInt(shardId) ? notSentCode : 0;
+    }
+
+    /** The ids of the shards to which {@link #notSentCode()} is confined; empty if it applies to all. */
+    public IntArrayList obstructedShards() {
+        return obstructedShards;
     }
 
     public void setNotSentCode(int code) {

@@ -315,6 +315,7 @@ public final class Leases {
         account.killFiles().clear();
         account.setRefused(false);
         account.setNotSentCode(0);
+        account.obstructedShards().clear();
         account.stopWithholding();
         out.leaseChanged(account);
         listener.onLeaseEnded(account);

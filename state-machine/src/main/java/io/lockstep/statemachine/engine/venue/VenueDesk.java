@@ -13,6 +13,7 @@ import io.lockstep.statemachine.engine.outbox.Leases;
 import io.lockstep.statemachine.engine.risk.ChangeDesk;
 import io.lockstep.statemachine.engine.risk.Supervision;
 import io.lockstep.statemachine.engine.risk.TermsChange;
+import org.agrona.collections.IntArrayList;
 
 /** Keeps the engine and the lease holder in step about an account at its venue. */
 public final class VenueDesk {
@@ -88,10 +89,10 @@ public final class VenueDesk {
     }
 
     /** Records {@link Account#notSentCode} if the session holds the account's lease. */
-    public void onSendObstacle(long sessionId, int accountId, int notSentCode) {
+    public void onSendObstacle(long sessionId, int accountId, int notSentCode, IntArrayList shardIds) {
         final Account account = state.accounts().find(accountId);
         if (account != null && account.holderSessionId() == sessionId) {
-            hedges.onSendObstacle(state.shards(), account, notSentCode);
+            hedges.onSendObstacle(state.shards(), account, notSentCode, shardIds);
         }
     }
 }
