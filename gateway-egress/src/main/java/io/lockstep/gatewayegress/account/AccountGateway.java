@@ -97,7 +97,7 @@ public final class AccountGateway implements OutboxListener, VenueSession.Listen
                 settings.cell(),
                 journal.knowsSinceNs(),
                 session,
-                new TriggeredStops(session, this::orders),
+                this::orders,
                 this::report,
                 lostOrders::check,
                 unreadable);
@@ -360,6 +360,10 @@ public final class AccountGateway implements OutboxListener, VenueSession.Listen
 
     @Override
     public void onTrade(VenueShard shard, VenueTrade trade) {
+        tradeReader.identify(shard, trade, () -> onIdentified(shard, trade));
+    }
+
+    private void onIdentified(VenueShard shard, VenueTrade trade) {
         final AttemptId id = tradeReader.onStreamed(shard, trade);
         if (id == null) {
             return;

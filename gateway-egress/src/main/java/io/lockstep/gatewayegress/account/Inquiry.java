@@ -72,6 +72,14 @@ final class Inquiry implements Doubts.Investigation {
         ofShard(id, shard -> tradeReader.read(nowNs, shard, then, failed));
     }
 
+    @Override
+    public void readTrades(long nowNs, AttemptId id, VenueOrder order, Runnable then, Runnable failed) {
+        ofShard(
+                id,
+                shard -> tradeReader.read(
+                        nowNs, shard, id, () -> orders.get().missingLots(id, shard, order), then, failed));
+    }
+
     private void ofShard(AttemptId id, Consumer<VenueShard> act) {
         final VenueShard shard = shards.get(id.shardId());
         if (shard != null) {

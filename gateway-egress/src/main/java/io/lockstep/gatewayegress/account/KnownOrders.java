@@ -10,6 +10,7 @@ import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.gatewayegress.venue.protocol.VenueNumbers;
 import io.lockstep.statemachine.engine.order.NotSentCause;
+import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The account's orders as this gateway knows them: which are on their way, which lie on the venue's book, and which have
@@ -143,6 +145,9 @@ final class KnownOrders implements Sender.Outcome {
     }
 
     void onQueried(AttemptId id, VenueAnswer<VenueOrder> answer) {
+        if (answer instanceof VenueAnswer.Ok<VenueOrder>(var order)) {
+            tradeReader.learn(order.venueOrderId(), id);
+        }
         doubts.onAnswer(nowNs, id, answer);
     }
 
@@ -164,6 +169,11 @@ final class KnownOrders implements Sender.Outcome {
         all.addAll(unclaimed);
         all.addAll(doubts.ids());
         return all;
+    }
+
+    /** Those whose id at the venue may be unknown. */
+    Stream<AttemptId> unanswered() {
+        return Stream.concat(onTheWay.stream(), doubts.ids().stream());
     }
 
     /** Whether it was sent, and not answered yet. */
@@ -197,6 +207,14 @@ final class KnownOrders implements Sender.Outcome {
         return VenueNumbers.lots(order.filledQuantity(), shard.quantityExponent())
                         .compareTo(fills.lots(id))
                 <= 0;
+    }
+
+    /** An ended order's quantity without a reported fill. It is 0 for a fraction of a lot, or if an earlier lease may have reported fills. */
+    long missingLots(AttemptId id, VenueShard shard, VenueOrder order) {
+        final BigDecimal lots = VenueNumbers.lots(order.filledQuantity(), shard.quantityExponent())
+                .subtract(fills.lots(id))
+                .stripTrailingZeros();
+        return shrunk.wasSent(id) && lots.signum() > 0 && lots.scale() <= 0 ? lots.longValue() : 0;
     }
 
     /** Says where an order stands; of one that is filled the trades say it. */

@@ -38,6 +38,11 @@ final class ShrunkOrders {
         orderedLots.put(id, UNKNOWN_LOTS);
     }
 
+    /** Whether it was sent under this lease, and has not ended. */
+    boolean wasSent(AttemptId id) {
+        return orderedLots.getOrDefault(id, UNKNOWN_LOTS) != UNKNOWN_LOTS;
+    }
+
     /** Call this after the order's trades were reported. */
     void onFilled(AttemptId id, VenueOrder order) {
         final Long lots = orderedLots.get(id);

@@ -2,8 +2,11 @@ package io.lockstep.gatewayegress.account;
 
 import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.log.FillOrigin;
+import io.lockstep.gatewayegress.account.OrderOwners.OrderKey;
+import io.lockstep.gatewayegress.account.OrderOwners.Owner;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.DamagedFill;
 import io.lockstep.gatewayegress.venue.UnreadableItem;
 import io.lockstep.gatewayegress.venue.UnreadableItem.Kind;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
@@ -13,12 +16,13 @@ import io.lockstep.gatewayegress.venue.VenueTrade;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,8 +34,6 @@ final class TradeReader {
     interface Sink {
         void onTrade(AttemptId id, VenueTrade trade);
     }
-
-    private static final int REMEMBERED = 100_000;
 
     /** A venue may not find an order yet that has traded already: it is none of ours where it does not for so long. */
     private static final long UNKNOWN_NS = TimeUnit.SECONDS.toNanos(5);
@@ -52,22 +54,9 @@ final class TradeReader {
     private final Set<Integer> fromTheBeginning = new HashSet<>();
 
     private final Map<OrderKey, Long> unknownSinceNs = new HashMap<>();
-    private final Map<OrderKey, Owner> owners = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1;
+    private final OrderOwners owners;
 
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<OrderKey, Owner> eldest) {
-            return size() > REMEMBERED;
-        }
-    };
-
-    /** An order's number is unique only within its symbol. */
-    private record OrderKey(int shardId, long venueOrderId) {}
-
-    /** Whose an order at the venue is: which attempt it is of, or that the venue made it. */
-    private record Owner(AttemptId id, FillOrigin origin) {}
-
-    /** What is known of the stops that may have placed an order under another name. */
+    /** The state of the stops that may have placed an order under another name. */
     private enum Stops {
         KNOWN,
         MAYBE_LOST,
@@ -98,12 +87,13 @@ final class TradeReader {
             int cell,
             long sinceNs,
             VenueSession session,
-            TriggeredStops stops,
+            Supplier<KnownOrders> orders,
             Sink sink,
             Consumer<AttemptId> seen,
             UnreadableItems unreadable) {
         this.unreadable = unreadable;
-        this.stops = stops;
+        stops = new TriggeredStops(session, orders);
+        owners = new OrderOwners(session, orders, unreadable);
         this.seen = seen;
         this.cell = cell;
         this.sinceNs = sinceNs;
@@ -153,11 +143,24 @@ final class TradeReader {
         return new AttemptId(shard.shardId(), 0, 0);
     }
 
-    /** A waiting stop's number can be from another series than those of orders. */
+    /** A stop that places another order can have a number from another series than those of orders. */
     void learn(long venueOrderId, AttemptId id) {
-        if (!id.isStop()) {
-            learn(venueOrderId, id, FillOrigin.ORDER);
+        if (!id.isStop() || !session.renamesTriggeredStops()) {
+            owners.learn(venueOrderId, new Owner(id, FillOrigin.ORDER, false));
         }
+    }
+
+    /** A streamed fill can precede the response to its order, so one with an unexpected name waits for the orders' ids. */
+    void identify(VenueShard shard, VenueTrade trade, Runnable then) {
+        if (isLeased(shard) && trade.origin() == FillOrigin.ORDER && stops.find(shard, trade) == null) {
+            owners.identify(shard, attempt(shard, trade.clientOrderId()), trade.venueOrderId(), then);
+        } else {
+            then.run();
+        }
+    }
+
+    private AttemptId attempt(VenueShard shard, String clientOrderId, long venueOrderId) {
+        return owners.resolve(attempt(shard, clientOrderId), venueOrderId);
     }
 
     /** Returns the attempt for which to report a streamed fill. Null if it may be that of a triggered stop: a read then reports it. */
@@ -168,13 +171,13 @@ final class TradeReader {
             return null;
         }
         final AttemptId stop = stops.find(shard, trade);
-        final AttemptId id = stop == null ? attempt(shard, trade.clientOrderId()) : stop;
+        final AttemptId id = stop == null ? attempt(shard, trade.clientOrderId(), trade.venueOrderId()) : stop;
         if (id.isStop()) {
             stops.queryAll(shard);
         } else if (id.orderId() == 0 && trade.origin() == FillOrigin.ORDER && stops.queryAll(shard)) {
             return null;
         }
-        learn(trade.venueOrderId(), id, trade.origin());
+        owners.learn(trade.venueOrderId(), new Owner(id, trade.origin(), true));
         onTold(shard.shardId(), trade);
         return id;
     }
@@ -203,34 +206,58 @@ final class TradeReader {
         return stops;
     }
 
-    void learn(long venueOrderId, AttemptId id, FillOrigin origin) {
-        if (venueOrderId != 0) {
-            owners.put(new OrderKey(id.shardId(), venueOrderId), new Owner(id, origin));
-        }
-    }
-
-    private void learn(VenueShard shard, VenueOrder order) {
-        learn(order.venueOrderId(), attempt(shard, order.clientOrderId()), order.origin());
+    private void learn(VenueShard shard, long venueOrderId, VenueOrder order) {
+        owners.learn(
+                venueOrderId, new Owner(attempt(shard, order.clientOrderId(), venueOrderId), order.origin(), false));
     }
 
     /** Whose order led to a trade; null where it must be asked for. */
     private @Nullable Owner owner(VenueShard shard, VenueTrade trade) {
         if (trade.venueOrderId() == 0 || trade.origin() != FillOrigin.ORDER) {
-            return new Owner(foreign(shard), trade.origin());
+            return new Owner(foreign(shard), trade.origin(), false);
         }
         final AttemptId stop = stops.find(shard, trade);
         if (stop != null) {
-            return new Owner(stop, FillOrigin.ORDER);
+            return new Owner(stop, FillOrigin.ORDER, false);
         }
         return trade.clientOrderId().isEmpty()
-                ? owners.get(new OrderKey(shard.shardId(), trade.venueOrderId()))
-                : new Owner(attempt(shard, trade.clientOrderId()), trade.origin());
+                ? owners.find(shard.shardId(), trade.venueOrderId())
+                : new Owner(attempt(shard, trade.clientOrderId(), trade.venueOrderId()), trade.origin(), false);
     }
 
     /** Reads all there is, then calls one of the callbacks. An unreadable fill is no failure, but the cursor stays before it. */
     void read(long nowNs, VenueShard shard, Runnable then, Runnable failed) {
         final Read read = begin(nowNs, shard, then, failed);
         readPage(read, read.cursor.next());
+    }
+
+    /**
+     * The same for a queried order. It also reports that order's fills that lack one field, under their own trade ids, so that
+     * none is booked again once it is readable.
+     *
+     * @param missingLots the ended order's quantity without a reported fill; 0 if that is unknown
+     */
+    void read(long nowNs, VenueShard shard, AttemptId id, LongSupplier missingLots, Runnable then, Runnable failed) {
+        final UnreadableItems.Reading reading = unreadable.begin(Kind.FILL, shard);
+        final Runnable complete = () -> {
+            final List<VenueTrade> fills = reading.damagedFills().stream()
+                    .map(DamagedFill::trade)
+                    .filter(fill ->
+                            owners.resolve(foreign(shard), fill.venueOrderId()).equals(id))
+                    .filter(fill -> !cursor(shard.shardId()).isReported(fill))
+                    .toList();
+            final boolean isAlone = fills.size() == 1 && reading.hasOnlyDamagedFills();
+            for (final VenueTrade fill : fills) {
+                final VenueTrade whole =
+                        isAlone && !fill.isRepresentable() ? fill.withLots(missingLots.getAsLong()) : fill;
+                if (whole.isRepresentable()) {
+                    sink.onTrade(id, whole);
+                    onTold(shard.shardId(), whole);
+                }
+            }
+            then.run();
+        };
+        read(nowNs, shard, complete, failed);
     }
 
     private Read begin(long nowNs, VenueShard shard, Runnable then, Runnable failed) {
@@ -292,7 +319,7 @@ final class TradeReader {
             return;
         }
         final Stops ifReadable = session.renamesTriggeredStops() ? Stops.MAYBE_LOST : Stops.KNOWN;
-        stops.identify(
+        final Runnable identifyStops = () -> stops.identify(
                 read.shard,
                 waiting,
                 areReadable -> learnAll(
@@ -301,6 +328,13 @@ final class TradeReader {
                         unreported,
                         () -> report(read, page, 0, areReadable ? ifReadable : Stops.UNREADABLE)),
                 read.failed);
+        if (unreported.stream()
+                .map(trade -> owner(read.shard, trade))
+                .anyMatch(owner -> owner != null && owner.id().orderId() == 0)) {
+            owners.queryUnanswered(read.shard, identifyStops);
+        } else {
+            identifyStops.run();
+        }
     }
 
     /** Names that are not known, where they are many: one list has most of them. What it lacks is asked for one by one. */
@@ -317,7 +351,7 @@ final class TradeReader {
         }
         session.orders(nowNs, shard, unknown[0], answer -> {
             if (answer instanceof VenueAnswer.Ok<List<VenueOrder>>(var orders)) {
-                orders.forEach(order -> learn(shard, order));
+                orders.forEach(order -> learn(shard, order.venueOrderId(), order));
             }
             then.run();
         });
@@ -351,14 +385,16 @@ final class TradeReader {
                 });
                 return;
             }
-            if (owner.id.orderId() != 0) {
+            if (owner.id().orderId() != 0) {
                 fromTheBeginning.remove(shard.shardId());
             } else if (known == Stops.UNREADABLE) {
                 postpone(shard, trade);
                 continue;
-            } else if (isOfBefore(owner.id, trade) && !read.reading.isComplete()) {
+            } else if (isOfBefore(owner.id(), trade) && !read.reading.isComplete()) {
                 continue; // the unreadable fill may be the cell's first
-            } else if (known == Stops.MAYBE_LOST && owner.origin == FillOrigin.ORDER && !isOfBefore(owner.id, trade)) {
+            } else if (known == Stops.MAYBE_LOST
+                    && owner.origin() == FillOrigin.ORDER
+                    && !isOfBefore(owner.id(), trade)) {
                 stops.identifyLost(
                         shard,
                         page.subList(i, page.size()),
@@ -367,9 +403,10 @@ final class TradeReader {
                         read.failed);
                 return;
             }
-            if (!isOfBefore(owner.id, trade)) {
-                sink.onTrade(owner.id, trade.madeBy(owner.origin));
-                missed.onQueried(read.nowNs, owner.id, trade.venueTimeNs());
+            if (!isOfBefore(owner.id(), trade)) {
+                owners.learn(trade.venueOrderId(), new Owner(owner.id(), owner.origin(), true));
+                sink.onTrade(owner.id(), trade.madeBy(owner.origin()));
+                missed.onQueried(read.nowNs, owner.id(), trade.venueTimeNs());
             }
             read.cursor.onReported(trade);
         }
@@ -406,7 +443,7 @@ final class TradeReader {
         return switch (answer) {
             case VenueAnswer.Ok<VenueOrder>(var order) -> {
                 unknownSinceNs.remove(key);
-                learn(venueOrderId, attempt(shard, order.clientOrderId()), order.origin());
+                learn(shard, venueOrderId, order);
                 yield true;
             }
             case VenueAnswer.Refused<VenueOrder>(var code, var message) -> {

@@ -1,6 +1,8 @@
 package io.lockstep.gatewayegress.account;
 
+import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.DamagedFill;
 import io.lockstep.gatewayegress.venue.Skipping;
 import io.lockstep.gatewayegress.venue.UnreadableItem;
 import io.lockstep.gatewayegress.venue.UnreadableItem.Kind;
@@ -10,6 +12,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -54,6 +58,19 @@ final class UnreadableItems implements Skipping.Listener {
             return count - start;
         }
 
+        /** The skipped fills that lack only one field. Overlapping passes repeat them. */
+        List<DamagedFill> damagedFills() {
+            return damaged.tailMap(start, false).values().stream()
+                    .filter(fill -> fill.symbol().equals(listing.symbol))
+                    .distinct()
+                    .toList();
+        }
+
+        /** Whether nothing but such fills was skipped meanwhile, in any list. */
+        boolean hasOnlyDamagedFills() {
+            return damaged.tailMap(start, false).size() == skips();
+        }
+
         /** Whether it has read everything that a shard may use. */
         boolean isComplete() {
             return skipped().stream().noneMatch(item -> item.affectsAny(shards));
@@ -71,7 +88,14 @@ final class UnreadableItems implements Skipping.Listener {
     /** Skips are numbered from 1. */
     private final Map<UnreadableItem, Long> lastSkips = new LinkedHashMap<>();
 
+    /** By the number of their skip. */
+    private final NavigableMap<Long, DamagedFill> damaged = new TreeMap<>();
+
     private final Map<Listing, Long> readFrom = new HashMap<>();
+
+    /** The cell's orders with a fill that was booked as an outside trade, by shard. No reading can correct that. */
+    private final Map<Integer, AttemptId> misnamed = new TreeMap<>();
+
     private long count;
     private long reviewNs;
     private List<Integer> stoppedShards = List.of();
@@ -92,6 +116,20 @@ final class UnreadableItems implements Skipping.Listener {
         }
         lastSkips.put(item, ++count);
         reviewNs = 0;
+    }
+
+    @Override
+    public void onDamaged(DamagedFill fill) {
+        if (damaged.size() >= MAX_REMEMBERED) {
+            damaged.pollFirstEntry();
+        }
+        damaged.put(count, fill);
+    }
+
+    void onMisnamedFill(AttemptId order) {
+        misnamed.put(order.shardId(), order);
+        reviewNs = 0;
+        LOG.error(describe(order));
     }
 
     Reading begin(Kind kind) {
@@ -122,6 +160,8 @@ final class UnreadableItems implements Skipping.Listener {
     UnreadableItem obstacle(VenueShard shard) {
         if (hasUnreadableTerms.test(shard)) {
             return new UnreadableItem(Kind.INSTRUMENT, shard.symbol(), "");
+        } else if (!misnamed.isEmpty() && misnamed.containsKey(shard.shardId())) {
+            return new UnreadableItem(Kind.FILL, shard.symbol(), "");
         }
         return lastSkips.isEmpty() ? null : obstacles(shard).findFirst().orElse(null);
     }
@@ -166,13 +206,21 @@ final class UnreadableItems implements Skipping.Listener {
 
     /** Past orders are read once, so they are only logged. */
     Stream<String> warnings() {
-        return Stream.concat(
+        final Stream<String> items = Stream.concat(
                         shards.stream().filter(hasUnreadableTerms).map(this::obstacle),
                         lastSkips.keySet().stream().filter(item -> item.kind() != Kind.PAST_ORDER && isCurrent(item)))
                 .distinct()
                 .map(this::describe)
-                .sorted()
+                .sorted();
+        return Stream.concat(misnamed.values().stream().map(UnreadableItems::describe), items)
                 .limit(MAX_WARNINGS);
+    }
+
+    private static String describe(AttemptId misnamed) {
+        return "entries are stopped on shards [" + misnamed.shardId() + "], because the venue reported a fill of order "
+                + misnamed.orderId()
+                + " with a wrong client order id. It is booked as an outside trade, without its owner's stop:"
+                + " close that position or set a stop, and restart the gateway";
     }
 
     private String describe(UnreadableItem item) {
@@ -186,7 +234,7 @@ final class UnreadableItems implements Skipping.Listener {
         return "entries are stopped on " + (stopped.size() == shards.size() ? "all shards" : "shards " + stopped)
                 + ", because the venue lists " + item
                 + switch (item.kind()) {
-                    case FILL -> ". A position from that fill has no stop: check it at the exchange";
+                    case FILL -> ". A position from that fill may have no stop: check it at the exchange";
                     case INSTRUMENT -> ". Exits may fail too: check the position and its backstop at the exchange";
                     default -> "";
                 };

@@ -22,6 +22,9 @@ public final class Skipping {
     /** Takes each item that is left out. */
     public interface Listener {
         void onSkipped(UnreadableItem item, String cause);
+
+        /** Follows {@link #onSkipped} if the item is such a fill. */
+        default void onDamaged(DamagedFill fill) {}
     }
 
     private @Nullable Listener listener;
@@ -65,6 +68,9 @@ public final class Skipping {
             }
             count++;
             listener.onSkipped(skipped, cause.substring(0, Math.min(cause.length(), MAX_CAUSE_LENGTH)));
+            if (e instanceof DamagedFill.Found found) {
+                listener.onDamaged(found.fill);
+            }
             return Optional.empty();
         }
     }

@@ -85,6 +85,9 @@ final class PaperRig implements AutoCloseable {
     /** Execution reports as "KIND ORDER", and wallets as "ASSET UNITS". */
     final List<String> reports = new ArrayList<>();
 
+    /** As "ORDER: LOTS at TICKS". */
+    final List<String> fills = new ArrayList<>();
+
     /** "ASSET UNITS" by id, deduplicated as in the engine. */
     final Map<Long, String> transfers = new LinkedHashMap<>();
 
@@ -346,6 +349,9 @@ final class PaperRig implements AutoCloseable {
         if (header.templateId() == ExecutionReportDecoder.TEMPLATE_ID) {
             final var report = new ExecutionReportDecoder().wrapAndApplyHeader(buffer, offset, header);
             reports.add(report.kind() + " " + report.orderId());
+            if (report.kind() == ExecutionKind.FILL) {
+                fills.add(report.orderId() + ": " + report.quantityLots() + " at " + report.priceTicks());
+            }
             feeUnits += report.feeUnits();
             if (report.kind() == ExecutionKind.EXPIRED && report.attempt() == 0) {
                 endedBackstops.add(report.quantityLots() / COIN_LOTS + " at " + report.priceTicks());

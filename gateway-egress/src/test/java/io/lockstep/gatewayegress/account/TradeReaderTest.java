@@ -12,8 +12,10 @@ import io.lockstep.gatewayegress.venue.SilentListener;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenueTrade;
+import io.lockstep.process.log.LogWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -33,12 +35,29 @@ final class TradeReaderTest {
             1,
             STARTED_NS,
             venue,
-            new TriggeredStops(venue, () -> {
-                throw new AssertionError("this venue does not rename stops");
-            }),
+            this::noOrders,
             (id, trade) -> told.add(trade.tradeId() + " of " + id.orderId() + " " + trade.origin()),
             _ -> {},
             new UnreadableItems(List.of(SHARD), _ -> false));
+
+    private KnownOrders noOrders() {
+        return new KnownOrders(
+                new ReportWriter(0, new LogWriter(1, 1, 1 << 20)),
+                reader,
+                new Doubts(0, 0, new Inquiry(venue, Map.of(), reader, this::noOrders)),
+                new Cancels(venue, Map.of(), (_, _) -> {}, _ -> {}),
+                Map.of(),
+                _ -> {});
+    }
+
+    @Test
+    void shouldPreferTheOrderIdToAWrongName() {
+        reader.startAt(3, 4);
+        reader.learn(7, new AttemptId(3, 40, 1));
+        venue.trades.add(trade("manual", 7, 5, FillOrigin.ORDER));
+        venue.trades.add(trade(new AttemptId(3, 41, 1).clientOrderId(1), 7, 6, FillOrigin.ORDER));
+        assertThat(read()).containsExactly("5 of 40 ORDER", "6 of 40 ORDER");
+    }
 
     private static VenueTrade trade(String name, long orderId, long tradeId, FillOrigin origin) {
         return new VenueTrade(name, orderId, tradeId, Side.SELL, 100, 1, 0, "", false, 1, origin);

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayegress.outbox.AttemptId;
+import io.lockstep.gatewayegress.outbox.ResolveRequest;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.ListedOrder;
 import io.lockstep.gatewayegress.venue.PastOrder;
@@ -414,9 +415,111 @@ final class UnreadableItemsTest {
                         .as("%s %s", field, damage)
                         .filteredOn(each -> each.startsWith("FILL"))
                         .singleElement()
-                        .isIn(fill, FREE_TEXT.contains(field) && damage == RowDamage.GARBAGE ? "FILL 0" : fill);
+                        .isEqualTo(fill);
             }
         }
+    }
+
+    /** Damages the fill of a new order in its events and in every list. */
+    private void damageFills(String fields, RowDamage damage) {
+        final List<String> names = List.of(fields.split(" ", -1));
+        damage(Listed.FILLS, COIN, names, damage);
+        rig.wire.tamperEvent = body ->
+                names.stream().reduce(body, (text, field) -> isEvent(body) ? damage.apply(text, COIN, field) : text);
+        rig.reports.clear();
+    }
+
+    private void leaseUntraded(Venue market) throws IOException {
+        rig = new PaperRig(directory, market, 3);
+        rig.lease();
+    }
+
+    @ParameterizedTest
+    @MethodSource("markets")
+    void shouldCompleteAnUnreadableFillFromItsOrderAndBookItOnce(Venue market) throws IOException {
+        leaseUntraded(market);
+        damageFills("l " + Listed.FILLS.fields, RowDamage.GARBAGE);
+        final AttemptId order = rig.place(1, 3 * COIN_LOTS, 0);
+        rig.run(45);
+
+        assertThat(rig.fills).containsExactly(order.orderId() + ": " + 3 * COIN_LOTS + " at " + (PRICE_TICKS + 1));
+        assertThat(rig.gateway.inDoubt()).isZero();
+
+        damageFills("none", RowDamage.GARBAGE);
+        rig.run(25);
+        assertThat(rig.fills).hasSize(1);
+        assertThat(enters(1)).isTrue();
+    }
+
+    @ParameterizedTest
+    @MethodSource("markets")
+    void shouldCompleteAFillWithoutALiquidityFlagAfterATakeover(Venue market) throws IOException {
+        final AttemptId order = missFill(market);
+        damageFills(market.name().startsWith("OKX") ? "execType" : "isMaker maker", RowDamage.GARBAGE);
+        takeOver(order);
+
+        assertThat(rig.fills).containsExactly(order.orderId() + ": " + 2 * COIN_LOTS + " at " + (PRICE_TICKS + 1));
+    }
+
+    /** An earlier lease may have booked a part of the order, so its report does not give the fill's quantity. */
+    @ParameterizedTest
+    @MethodSource("markets")
+    void shouldStopEntriesAndWarnIfAFillCannotBeCompleted(Venue market) throws IOException {
+        final AttemptId order = missFill(market);
+        damageFills(Listed.FILLS.fields, RowDamage.GARBAGE);
+        takeOver(order);
+
+        assertThat(rig.fills).isEmpty();
+        assertThat(rig.watch.warnings()).anyMatch(each -> each.matches(".*unreadable fill of XAB.*may have no stop.*"));
+        assertThat(enters(1)).isFalse();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"OKX_SPOT", "OKX_SWAP", "BYBIT_SPOT", "BYBIT_LINEAR"})
+    void shouldIdentifyAListedFillWithAWrongNameAfterATakeover(Venue market) throws IOException {
+        final AttemptId order = missFill(market);
+        damageFills("clOrdId orderLinkId", RowDamage.GARBAGE);
+        takeOver(order);
+
+        assertThat(rig.reports).contains("FILL " + order.orderId()).doesNotContain("FILL 0");
+        assertThat(enters(1)).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"OKX_SWAP", "BYBIT_LINEAR"})
+    void shouldStopEntriesAndWarnIfAFillWithAWrongNameWasBookedBeforeItsOrderWasKnown(Venue market) throws IOException {
+        final AttemptId order = missFill(market);
+        damageFills("clOrdId orderLinkId", RowDamage.GARBAGE);
+        rig.lease();
+        resolve(order);
+        assertThat(rig.reports).contains("FILL 0");
+        damageFills("none", RowDamage.GARBAGE);
+
+        assertThat(rig.watch.warnings()).anyMatch(each -> each.contains("wrong client order id"));
+        assertOnlyOneShardIsStopped();
+        assertExits();
+    }
+
+    /** The gateway ends before it reports an order's fill. */
+    private AttemptId missFill(Venue market) throws IOException {
+        leaseUntraded(market);
+        final AttemptId order = rig.place(1, 2 * COIN_LOTS, 0);
+        rig.run(1);
+        rig.restart();
+        rig.fills.clear();
+        return order;
+    }
+
+    private void takeOver(AttemptId order) {
+        rig.gateway.onGranted(rig.nowNs);
+        rig.gateway.onLease(++rig.epoch, rig.shards, List.of());
+        resolve(order);
+    }
+
+    private void resolve(AttemptId order) {
+        rig.gateway.onResolve(new ResolveRequest(order, 2, 1, rig.nowNs - 3 * SECOND_NS, rig.nowNs));
+        rig.gateway.onOutboxComplete();
+        rig.run(20);
     }
 
     private static boolean isEvent(String body) {

@@ -9,6 +9,7 @@ import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.DamagedFill;
 import io.lockstep.gatewayegress.venue.ParameterSink;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenueTrade;
@@ -22,6 +23,7 @@ import io.lockstep.gatewayegress.venue.protocol.TimeQuestions;
 import io.lockstep.gatewayegress.venue.protocol.VenueNumbers;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -212,6 +214,15 @@ enum BinanceDialect {
 
     /** A trade in the words of REST: without the order's own name. */
     VenueTrade trade(FlatJson json, VenueShard shard) throws IOException {
+        return DamagedFill.read(
+                json,
+                "",
+                shard,
+                Map.of("qty", DamagedFill.NO_QUANTITY, this == SPOT ? "isMaker" : "maker", "false"),
+                (row, _) -> intactTrade(row, shard));
+    }
+
+    private VenueTrade intactTrade(FlatJson json, VenueShard shard) throws IOException {
         final boolean isBuyer = json.flag(this == SPOT ? "isBuyer" : "buyer");
         final boolean isMaker = json.flag(this == SPOT ? "isMaker" : "maker");
         final long feeUnits = units(json.text("commission"));

@@ -121,9 +121,17 @@ final class BybitQueries implements AccountQueries {
         new Pages<>(
                         session,
                         "execution/list",
-                        (json, p) -> Optional.of(
-                                Map.entry(json.text(p + "execId"), BybitDialect.amount(json, p + "execQty"))))
+                        (json, p) -> Optional.of(Map.entry(json.text(p + "execId"), quantity(json, p, listed.filled))))
                 .read(List.of(query + "&limit=100"), VenueAnswer.onOk(compare, then));
+    }
+
+    /** An unreadable fill must not hide its order. The gateway finds it among the trades, and then holds the order's end back. */
+    private static BigDecimal quantity(FlatJson json, String p, BigDecimal ifUnreadable) {
+        try {
+            return BybitDialect.amount(json, p + "execQty");
+        } catch (IOException _) {
+            return ifUnreadable;
+        }
     }
 
     /** Includes conditional orders. */

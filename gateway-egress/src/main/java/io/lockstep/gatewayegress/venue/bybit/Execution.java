@@ -5,6 +5,7 @@ import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.codecs.venue.TextIds;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.DamagedFill;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.gatewayegress.venue.protocol.AssetNames;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A fill as Bybit reports it, on the stream and in the history.
@@ -26,6 +28,9 @@ record Execution(VenueTrade trade, long sequence, BigDecimal leaves) {
                     each -> each.trade.venueTimeNs())
             .thenComparingLong(Execution::sequence)
             .thenComparing(Execution::leaves, Comparator.reverseOrder());
+
+    private static final Map<String, String> NEUTRAL_VALUES =
+            Map.of("execQty", DamagedFill.NO_QUANTITY, "orderLinkId", "", "isMaker", "false");
 
     /**
      * Funding and session settlement are listed as executions, but change no position. A stock split changes one without a
@@ -45,8 +50,15 @@ record Execution(VenueTrade trade, long sequence, BigDecimal leaves) {
         return shard.positionSide() != (isLong ? PositionSide.SHORT : PositionSide.LONG);
     }
 
-    /** An order without a client id is identified by the venue's id, which avoids a query for its owner. */
     static Execution read(FlatJson json, String p, VenueShard shard) throws IOException {
+        return new Execution(
+                DamagedFill.read(json, p, shard, NEUTRAL_VALUES, (row, _) -> trade(row, p, shard)),
+                BybitDialect.amount(json, p + "seq").longValue(),
+                BybitDialect.amount(json, p + "leavesQty"));
+    }
+
+    /** An order without a client id is identified by the venue's id, which avoids a query for its owner. */
+    private static VenueTrade trade(FlatJson json, String p, VenueShard shard) throws IOException {
         final VenueTrade.OriginalIds ids =
                 new VenueTrade.OriginalIds(BybitDialect.id(json, p + "execId"), BybitDialect.id(json, p + "orderId"));
         final FillOrigin origin = switch (json.text(p + "execType")) {
@@ -60,7 +72,7 @@ record Execution(VenueTrade trade, long sequence, BigDecimal leaves) {
         final BigDecimal fee = VenueNumbers.decimal(json.text(p + "execFee"));
         final String feeAsset = fee.signum() == 0 ? "" : feeAsset(json, p, shard, fee.signum() > 0);
         final long feeUnits = VenueNumbers.feeUnits(fee, feeAsset, shard);
-        final VenueTrade trade = new VenueTrade(
+        return new VenueTrade(
                 name.isEmpty() ? ids.order() : name,
                 TextIds.number(ids.order()),
                 TextIds.number(ids.trade()),
@@ -76,8 +88,6 @@ record Execution(VenueTrade trade, long sequence, BigDecimal leaves) {
                 origin,
                 ids,
                 VenueNumbers.lotFraction(json.text(p + "execQty"), shard.quantityExponent()));
-        return new Execution(
-                trade, BybitDialect.amount(json, p + "seq").longValue(), BybitDialect.amount(json, p + "leavesQty"));
     }
 
     /** Unless it is named, a spot fee is in the asset received, and a rebate in the asset paid. */

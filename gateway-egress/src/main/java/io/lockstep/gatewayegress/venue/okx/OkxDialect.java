@@ -8,6 +8,7 @@ import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.DamagedFill;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.gatewayegress.venue.protocol.AddressLimits;
@@ -170,7 +171,13 @@ enum OkxDialect {
 
     /** A fill in the words of REST. */
     static VenueTrade trade(FlatJson json, String p, VenueShard shard) throws IOException {
-        return trade(json, p, shard, "fee", "feeCcy", json.has(p + "fillTime") ? "fillTime" : "ts");
+        final String time = json.has(p + "fillTime") ? "fillTime" : "ts";
+        return DamagedFill.read(
+                json,
+                p,
+                shard,
+                Map.of("fillSz", DamagedFill.NO_QUANTITY, "clOrdId", "", "execType", "T"),
+                (row, _) -> trade(row, p, shard, "fee", "feeCcy", time));
     }
 
     /** The last fill of an order, in the words of the stream. */

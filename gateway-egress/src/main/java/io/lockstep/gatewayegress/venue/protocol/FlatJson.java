@@ -1,6 +1,7 @@
 package io.lockstep.gatewayegress.venue.protocol;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
@@ -8,6 +9,7 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import io.lockstep.gatewayingress.feed.protocol.OversizedValues;
 import java.io.IOException;
 import java.io.Reader;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -242,6 +244,21 @@ public final class FlatJson {
             case "false" -> false;
             default -> throw new IOException(path + " is neither true nor false: " + text(path));
         };
+    }
+
+    /** A copy of the fields below a prefix, in which one has another value. */
+    public FlatJson with(String prefix, String name, String value) throws IOException {
+        final StringWriter text = new StringWriter();
+        try (JsonGenerator copy = JSON.createGenerator(text)) {
+            copy.writeStartObject();
+            copy.writeStringField(prefix + name, value);
+            for (final String path : paths()) {
+                if (path.startsWith(prefix) && !path.equals(prefix + name)) {
+                    copy.writeStringField(path, optional(path));
+                }
+            }
+        }
+        return only(parse(text.toString()));
     }
 
     public Set<String> paths() {
