@@ -134,8 +134,12 @@ def test_up_and_apply_name_unsupported_pairs(machine: Machine, exchange: Exchang
         output = machine.run("up --detach", exit_code=1)
         assert all(each in output for each in [*reasons, "no instrument that it can trade"])
         Path("lockstep.conf").write_text(Path("lockstep.conf").read_text().replace("okx:ASTER", "okx:PEPE"))
+        output = machine.run("apply --dry-run")
+        assert [each in output for each in reasons] == [False, True, True, True]
         output = machine.run("apply --yes", exit_code=1)
         assert all(each in output for each in [*reasons[1:], "1 strategies, 1 of them started now"])
+        Path("lockstep.conf").write_text(Path("lockstep.conf").read_text().replace("okx:TESTING", "okx:ASTER"))
+        assert reasons[0] in machine.run("apply --dry-run")
     finally:
         machine.run("down")
 

@@ -77,7 +77,7 @@ final class OpenMarket implements AutoCloseable {
             CloseHelper.quietCloseAll(feed, venue);
             throw e;
         }
-        skipped = feed == null ? List.of() : SkippedInstrument.of(config, feed);
+        skipped = feed == null ? List.of() : SkippedInstrument.of(config.source(), config.symbols(), feed, true);
         skipped.forEach(each -> LOG.error("{} of {} is skipped: {}", each.symbol(), each.venue(), each.reason()));
         if (feed != null) {
             live.connect(new LivePlayer.Parts(feed, venue, handlers.marketStreams()));

@@ -195,6 +195,9 @@ final class CellCommands {
             call.out().flush();
             if (isDryRun) {
                 warn(call, Coverage::gaps);
+                if (file != null) {
+                    listed.unsupported(Deployment.load(file)).forEach(call.out()::println);
+                }
                 return "dry run: " + plan.size() + " change(s), nothing was applied";
             } else if (!ifNew
                     && !plan.isEmpty()

@@ -1,5 +1,6 @@
 package io.lockstep.gatewayingress.command;
 
+import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.SettingsFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,6 +31,13 @@ public interface ListedStrategies {
         /** What the changes will not achieve. */
         default List<String> notes() {
             return List.of();
+        }
+
+        /** For a dry run: a line for each new instrument that cannot be traded. */
+        default List<String> unsupported(Deployment deployment) throws IOException {
+            return UnservedInstruments.query(deployment).lines().stream()
+                    .map(line -> "warning: " + line)
+                    .toList();
         }
 
         /** The strategies that are not in {@link #cell}. */

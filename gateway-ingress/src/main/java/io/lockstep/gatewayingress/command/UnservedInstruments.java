@@ -1,5 +1,7 @@
 package io.lockstep.gatewayingress.command;
 
+import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.Refusals;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The instruments that none of the running feeds publishes. A paper venue reports why it does not list one. */
@@ -19,7 +22,10 @@ public final class UnservedInstruments {
     public static final String REMEDY = "Correct its name, or remove it from its strategy or cell";
 
     /** Part of a feed's status. The lists of these reports are null from older releases. */
-    record FeedReport(@Nullable List<Entry> unserved) {}
+    record FeedReport(
+            @Nullable List<Entry> unserved, @Nullable List<Book> books) {}
+
+    record Book(String symbol, String venue) {}
 
     record VenueReport(@Nullable List<MarketReport> markets) {}
 
@@ -35,13 +41,15 @@ public final class UnservedInstruments {
     private record Finding(Entry entry, boolean isRefused) {}
 
     private final List<Finding> findings;
+    private final List<FeedReport> reports;
 
     /** @param venueStatuses one for each paper venue of the deployment, empty if it does not respond. All statuses are JSON */
     public UnservedInstruments(List<String> feedStatuses, List<String> venueStatuses) {
-        final List<List<Entry>> feeds = feedStatuses.stream()
+        reports = feedStatuses.stream()
                 .flatMap(page -> StatusJson.read(page, FeedReport.class).stream())
-                .map(feed -> orEmpty(feed.unserved()))
                 .toList();
+        final List<List<Entry>> feeds =
+                reports.stream().map(feed -> orEmpty(feed.unserved())).toList();
         final List<Entry> skipped = venueStatuses.stream()
                 .flatMap(page -> StatusJson.read(page, VenueReport.class).stream())
                 .flatMap(venue -> orEmpty(venue.markets()).stream())
@@ -86,6 +94,21 @@ public final class UnservedInstruments {
 
     private static <T> List<T> orEmpty(@Nullable List<T> list) {
         return Objects.requireNonNullElse(list, List.of());
+    }
+
+    /** Whether the feeds run, and none publishes or awaits an instrument. The log keeps one that was removed from the cell. */
+    public boolean isRemoved(String instrumentName) {
+        final List<Book> wanted = reports.stream()
+                .flatMap(feed -> Stream.concat(
+                        orEmpty(feed.books()).stream(),
+                        orEmpty(feed.unserved()).stream().map(each -> new Book(each.symbol(), each.venue()))))
+                .toList();
+        return !wanted.isEmpty()
+                && Stream.of(Venue.values())
+                        .noneMatch(venue -> wanted.stream()
+                                .anyMatch(each -> each.venue().equals(venue.name())
+                                        && VenueRegistry.instrumentName(venue, each.symbol())
+                                                .equals(instrumentName)));
     }
 
     public List<String> lines() {

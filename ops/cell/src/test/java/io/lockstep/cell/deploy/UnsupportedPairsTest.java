@@ -13,6 +13,7 @@ import io.lockstep.gatewayingress.record.RecordConfig;
 import io.lockstep.gatewayingress.record.RecordProcess;
 import io.lockstep.process.HostPort;
 import io.lockstep.process.NotThereYetException;
+import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.status.StatusClient;
 import io.lockstep.process.status.StatusServer;
 import io.lockstep.services.ExtremeInstrument;
@@ -101,6 +102,10 @@ final class UnsupportedPairsTest {
                 .contains(symbol + " of " + venue + " cannot be traded", reason, "remove it from its strategy");
 
         final List<CellConfig.Instrument> instruments = CellConfig.instruments(directory.resolve("lockstep.conf"));
+        assertThat(PairCheck.lines(Deployment.load(directory.resolve("lockstep.conf")), instruments))
+                .singleElement()
+                .asString()
+                .contains(symbol, reason);
         final UnservedInstruments unserved =
                 new UnservedInstruments(List.of(unlisted(symbol, venue)), List.of(paperVenueStatus()));
         assertThat(unserved.refused(instruments).values())

@@ -81,8 +81,8 @@ public record CellStatus(
         final boolean processesReady =
                 leader.isPresent() && rows.stream().noneMatch(row -> row.state().isFaulty());
         final List<String> obstacles = leader.isPresent() ? trading.obstacles() : List.of();
-        final List<String> unserved =
-                new UnservedInstruments(statuses(rows, ProcessKind.FEED), statuses(rows, ProcessKind.VENUE)).lines();
+        final UnservedInstruments unserved =
+                new UnservedInstruments(statuses(rows, ProcessKind.FEED), statuses(rows, ProcessKind.VENUE));
         final VenueEnvironment mode = trading.environment().orElseGet(() -> configuredMode(deployment));
         return new CellStatus(
                 deployment.name(),
@@ -91,12 +91,12 @@ public record CellStatus(
                 processesReady,
                 obstacles,
                 leader.map(Row::name).orElse(null),
-                trading.restrictions(),
+                trading.restrictions(unserved::isRemoved),
                 Stream.concat(
                                 trading.list(TradingStatus::warnings).stream(),
                                 Stream.concat(
                                         Coverage.gaps(deployment).stream().map(Coverage.Gap::toString),
-                                        unserved.stream()))
+                                        unserved.lines().stream()))
                         .toList(),
                 trading.list(TradingStatus::positions),
                 trading.list(TradingStatus::netPositions),

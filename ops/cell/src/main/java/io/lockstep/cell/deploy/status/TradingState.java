@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -120,7 +121,7 @@ final class TradingState {
     }
 
     /** Halts, and single accounts or instruments that are out of use. A retired one must not make the cell unready forever. */
-    List<String> restrictions() {
+    List<String> restrictions(Predicate<String> isRemoved) {
         final List<String> all = new ArrayList<>();
         list(TradingStatus::restrictions).forEach(each -> all.add(each.text()));
         accounts.forEach((id, gateways) -> {
@@ -130,7 +131,13 @@ final class TradingState {
         });
         list(TradingStatus::markets).stream()
                 .filter(market -> !market.synced())
+                .filter(market -> hasPosition(market) || !isRemoved.test(market.instrument()))
                 .forEach(market -> all.add("the order book of " + market.instrument() + " is not in sync"));
         return all;
+    }
+
+    private boolean hasPosition(TradingStatus.Market market) {
+        return list(TradingStatus::positions).stream()
+                .anyMatch(each -> each.shard().startsWith(market.instrument()));
     }
 }

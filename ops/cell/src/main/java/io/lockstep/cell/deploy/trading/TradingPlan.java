@@ -1,5 +1,6 @@
 package io.lockstep.cell.deploy.trading;
 
+import io.lockstep.cell.deploy.PairCheck;
 import io.lockstep.codecs.Principals;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.edge.desk.MemberPackages;
@@ -102,6 +103,20 @@ final class TradingPlan implements ListedStrategies.Plan {
     @Override
     public List<String> notes() {
         return bots.notes();
+    }
+
+    /** The feeds request a derived pair only once it is applied. */
+    @Override
+    public List<String> unsupported(Deployment deployment) throws IOException {
+        final CellConfig cell = cell();
+        return derived == null
+                ? ListedStrategies.Plan.super.unsupported(deployment)
+                : PairCheck.lines(
+                        deployment,
+                        cell.instruments().stream()
+                                .filter(each -> directory.shards().stream()
+                                        .noneMatch(shard -> shard.instrumentId() == each.id()))
+                                .toList());
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.gatewayegress.GatewayStatus;
+import io.lockstep.gatewayingress.command.UnservedInstruments;
 import io.lockstep.process.redundancy.Redundancy;
 import io.lockstep.process.status.StatusJson;
 import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
@@ -101,7 +102,7 @@ final class TradingStateTest {
         final TradingState state = ofMetrics(METRICS, List.of(STANDBY, ACTIVE, spare));
 
         assertThat(state.obstacles()).isEmpty();
-        assertThat(state.restrictions()).isEmpty();
+        assertThat(state.restrictions(_ -> false)).isEmpty();
     }
 
     @ParameterizedTest
@@ -145,11 +146,31 @@ final class TradingStateTest {
                 """, List.of(ACTIVE));
 
         assertThat(state.obstacles()).isEmpty();
-        assertThat(state.restrictions())
+        assertThat(state.restrictions(_ -> false))
                 .containsExactly(
                         "everything is HALTED (LOG_LOSS)",
                         "account 4 has no running gateway",
                         "the order book of OLD.spot is not in sync");
+    }
+
+    @Test
+    void shouldLeaveOutTheBookOfARemovedInstrumentWithoutAPosition() {
+        final TradingState state = ofMetrics(METRICS + """
+                lockstep_market_data_state{instrument="OLD.spot",state="SYNCED",} 0.0
+                lockstep_market_data_state{instrument="HELD.spot",state="SYNCED",} 0.0
+                lockstep_market_data_state{instrument="SLOW.spot",state="SYNCED",} 0.0
+                lockstep_market_data_state{instrument="BAD.spot",state="SYNCED",} 0.0
+                lockstep_owned_position{shard="HELD.spot#0",owner="trend",stop_state="NONE",} 2.0
+                """, List.of(ACTIVE));
+        final String feed = """
+                {"books":[{"instrument":1,"symbol":"SLOW","venue":"BINANCE_SPOT","phase":"X"}],
+                 "unserved":[{"instrument":2,"symbol":"BAD","venue":"BINANCE_SPOT","reason":"X"}]}""";
+
+        assertThat(state.restrictions(new UnservedInstruments(List.of(feed), List.of())::isRemoved))
+                .map(line -> line.split(" ", -1)[4])
+                .containsExactly("HELD.spot", "SLOW.spot", "BAD.spot");
+        assertThat(state.restrictions(new UnservedInstruments(List.of(""), List.of())::isRemoved))
+                .hasSize(4);
     }
 
     @Test
