@@ -7,6 +7,7 @@ import io.lockstep.codecs.log.StrategyCommandDecoder;
 import io.lockstep.simulation.stops.Verdicts.Duty;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.Exemption;
+import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.simulation.world.VirtualTime;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -177,7 +178,8 @@ final class CloseRules {
         final long heldLots = close.heldLots.getAsLong();
         close.leftLots -= Math.max(0, close.lastLots - heldLots);
         close.lastLots = heldLots;
-        if (shard.inSteps(close.leftLots) <= 0 || shard.isBelowMinimum(close.side, close.leftLots, shard.bidTicks)) {
+        final long certainLots = close.leftLots - Math.ceilDiv(shard.dustUnits, TradedWorld.UNITS_PER_LOT);
+        if (shard.inSteps(close.leftLots) <= 0 || shard.isBelowMinimum(close.side, certainLots, shard.bidTicks)) {
             return true;
         }
         cell.verdicts.owe(close, FINISH, new ExitRules(cell).causes(close.holding, close.side, close.leftLots));
