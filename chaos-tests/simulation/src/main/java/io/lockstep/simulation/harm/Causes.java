@@ -125,7 +125,7 @@ final class Causes {
         final Map<Long, Long> earlier = unansweredSinceNs;
         unansweredSinceNs = new HashMap<>();
         for (SyntheticOrder order : Owner.openOrders(state)) {
-            if ((order.terms().isImmediate() || order.goal() == SyntheticOrder.Goal.CANCEL)
+            if ((order.terms().isImmediate() || order.goal() != SyntheticOrder.Goal.FILL)
                     && order.attempt().liveLots() > 0
                     && troubledShards.contains(order.shard().shardId())) {
                 final long sinceNs = earlier.getOrDefault(order.orderId(), evidence.nowNs());

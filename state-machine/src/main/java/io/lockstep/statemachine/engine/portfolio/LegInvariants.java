@@ -23,7 +23,10 @@ public final class LegInvariants {
         if (isIdle && leg.target().isClosingOut()) {
             return "a close has neither an order nor a retry";
         }
-        return isIdle && leg.reliesOnStop() ? "a stop has neither an order nor a retry" : null;
+        // Another owner's fill can make a remainder closable, and the next quote then closes it.
+        return isIdle && leg.reliesOnStop() && !leg.hasClosableRemainder()
+                ? "a stop has neither an order nor a retry"
+                : null;
     }
 
     private static boolean hasOrder(PortfolioLeg leg) {
