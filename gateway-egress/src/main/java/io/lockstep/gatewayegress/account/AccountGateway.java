@@ -101,10 +101,11 @@ public final class AccountGateway implements OutboxListener, VenueSession.Listen
                 this::report,
                 lostOrders::check,
                 unreadable);
+        final FillCompletion completion = new FillCompletion(shards.values(), tradeReader, this::orders);
         doubts = new Doubts(
                 settings.absenceMarginNs(),
                 session.unknownOrderCode(),
-                new Inquiry(session, shards, tradeReader, this::orders));
+                new Inquiry(session, shards, tradeReader, completion, this::orders));
         cancels =
                 new Cancels(session, shards, (id, code) -> orders().cancelRefused(id, code), id -> orders().doubt(id));
         orders = new KnownOrders(reports, tradeReader, doubts, cancels, shards, gate::onEnded);
@@ -120,7 +121,7 @@ public final class AccountGateway implements OutboxListener, VenueSession.Listen
         extras = new AccountExtras(accountId, settings.cell(), session, shards, reports, books, margins);
         holdingsCheck =
                 new HoldingsCheck(session, unreadable, bookings::count, books, bookings::seen, bookings.holdings());
-        rereads = new Rereads(shards.values(), unreadable, tradeReader, openOrders);
+        rereads = new Rereads(shards.values(), unreadable, completion, openOrders);
         takeover = new Takeover(session, tradeReader, openOrders, books, holdingsCheck, this::onReconciled);
     }
 

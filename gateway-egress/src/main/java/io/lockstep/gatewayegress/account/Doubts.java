@@ -55,9 +55,6 @@ final class Doubts {
         /** The sort key of {@link Doubts#waiting}, so it changes only outside that set. */
         private long queryAtNs;
 
-        /** When the venue first reported the order's end. */
-        private long endedNs = Long.MAX_VALUE;
-
         private int unknowns;
         private boolean hasTraded;
 
@@ -77,9 +74,6 @@ final class Doubts {
     private static final int UNKNOWNS_NEEDED = 3;
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long NO_ANSWER_NS = TimeUnit.SECONDS.toNanos(5);
-
-    /** The list of trades lags behind an order. Until then, a missing quantity may belong to a fill that is not listed yet. */
-    private static final long LISTED_WITHIN_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final long absenceMarginNs;
     private final int unknownOrderCode;
@@ -179,13 +173,7 @@ final class Doubts {
                 investigation.found(doubt.id, order);
             }
         };
-        final boolean isOpen = order.status() == VenueOrder.Status.OPEN;
-        doubt.endedNs = isOpen ? doubt.endedNs : Math.min(doubt.endedNs, nowNs);
-        if (isOpen || nowNs - doubt.endedNs >= LISTED_WITHIN_NS) {
-            investigation.readTrades(nowNs, doubt.id, order, settle, () -> retryLater(nowNs, doubt));
-        } else {
-            investigation.readTrades(nowNs, doubt.id, settle, () -> retryLater(nowNs, doubt));
-        }
+        investigation.readTrades(nowNs, doubt.id, order, settle, () -> retryLater(nowNs, doubt));
     }
 
     private void proveAbsence(long nowNs, Doubt doubt) {

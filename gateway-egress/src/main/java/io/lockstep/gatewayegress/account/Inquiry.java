@@ -21,6 +21,7 @@ final class Inquiry implements Doubts.Investigation {
     private final VenueSession session;
     private final Map<Integer, VenueShard> shards;
     private final TradeReader tradeReader;
+    private final FillCompletion completion;
     private final Supplier<KnownOrders> orders;
 
     /** @param shards of the account, by number; looked at, not changed */
@@ -28,7 +29,9 @@ final class Inquiry implements Doubts.Investigation {
             VenueSession session,
             Map<Integer, VenueShard> shards,
             TradeReader tradeReader,
+            FillCompletion completion,
             Supplier<KnownOrders> orders) {
+        this.completion = completion;
         this.session = session;
         this.shards = shards;
         this.tradeReader = tradeReader;
@@ -74,10 +77,7 @@ final class Inquiry implements Doubts.Investigation {
 
     @Override
     public void readTrades(long nowNs, AttemptId id, VenueOrder order, Runnable then, Runnable failed) {
-        ofShard(
-                id,
-                shard -> tradeReader.read(
-                        nowNs, shard, id, () -> orders.get().missingLots(id, shard, order), then, failed));
+        ofShard(id, shard -> completion.complete(nowNs, shard, id, order, then, failed));
     }
 
     private void ofShard(AttemptId id, Consumer<VenueShard> act) {

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The account's orders as this gateway knows them: which are on their way, which lie on the venue's book, and which have
@@ -63,6 +64,9 @@ final class KnownOrders implements Sender.Outcome {
     /** Unmanaged orders that a missing outbox entry may still claim. */
     private final Set<AttemptId> unclaimed = new LinkedHashSet<>();
 
+    /** Orders of earlier leases that were known before this lease reported a fill of their shard. */
+    private final Set<AttemptId> counted = new HashSet<>();
+
     private boolean isOutboxComplete;
     private long nowNs;
 
@@ -94,7 +98,15 @@ final class KnownOrders implements Sender.Outcome {
         believedOnBook.forEach(ended::remove);
         shrunk.clear();
         fills.clear();
-        believedOnBook.forEach(shrunk::onInherited);
+        counted.clear();
+        believedOnBook.forEach(this::inherit);
+    }
+
+    private void inherit(AttemptId id) {
+        shrunk.onInherited(id);
+        if (!ended.contains(id) && !tradeReader.hasReported(id.shardId())) {
+            counted.add(id);
+        }
     }
 
     void onOutboxComplete() {
@@ -111,7 +123,7 @@ final class KnownOrders implements Sender.Outcome {
             reports.report(request.id(), ExecutionKind.NOT_SENT, 0, NotSentCause.LEASE_CHANGED.code());
         } else {
             unclaimed.remove(request.id());
-            shrunk.onInherited(request.id());
+            inherit(request.id());
             doubts.add(request.id(), request.deadlineNs());
         }
     }
@@ -204,17 +216,25 @@ final class KnownOrders implements Sender.Outcome {
     }
 
     boolean hasAllFills(AttemptId id, VenueShard shard, VenueOrder order) {
+        if (ended.contains(id) && !shrunk.contains(id)) {
+            return true; // its fills are forgotten
+        }
         return VenueNumbers.lots(order.filledQuantity(), shard.quantityExponent())
                         .compareTo(fills.lots(id))
                 <= 0;
     }
 
-    /** An ended order's quantity without a reported fill. It is 0 for a fraction of a lot, or if an earlier lease may have reported fills. */
-    long missingLots(AttemptId id, VenueShard shard, VenueOrder order) {
-        final BigDecimal lots = VenueNumbers.lots(order.filledQuantity(), shard.quantityExponent())
-                .subtract(fills.lots(id))
-                .stripTrailingZeros();
-        return shrunk.wasSent(id) && lots.signum() > 0 && lots.scale() <= 0 ? lots.longValue() : 0;
+    /** The lots of an order's fills that were reported under this lease. Null if a readable fill may not be among them. */
+    @Nullable
+    BigDecimal reportedLots(AttemptId id, VenueShard shard, long createdNs) {
+        final boolean isComplete = wasSent(id)
+                || (counted.contains(id) && tradeReader.cursor(id.shardId()).startsBefore(createdNs, shard));
+        return isComplete ? fills.lots(id) : null;
+    }
+
+    /** Whether it was sent under this lease, and has not ended. */
+    boolean wasSent(AttemptId id) {
+        return shrunk.wasSent(id);
     }
 
     /** Says where an order stands; of one that is filled the trades say it. */
@@ -261,6 +281,7 @@ final class KnownOrders implements Sender.Outcome {
         ended.add(id);
         cancels.forget(id);
         fills.forget(id);
+        counted.remove(id);
         shrunk.forget(id);
     }
 

@@ -13,15 +13,15 @@ final class Rereads {
 
     private final Collection<VenueShard> shards;
     private final UnreadableItems unreadable;
-    private final TradeReader trades;
+    private final FillCompletion fills;
     private final OpenOrders openOrders;
     private long dueNs;
 
     /** @param shards a live view */
-    Rereads(Collection<VenueShard> shards, UnreadableItems unreadable, TradeReader trades, OpenOrders openOrders) {
+    Rereads(Collection<VenueShard> shards, UnreadableItems unreadable, FillCompletion fills, OpenOrders openOrders) {
         this.shards = shards;
         this.unreadable = unreadable;
-        this.trades = trades;
+        this.fills = fills;
         this.openOrders = openOrders;
     }
 
@@ -34,7 +34,7 @@ final class Rereads {
         for (final VenueShard shard : List.copyOf(shards)) {
             if (unreadable.affects(Kind.FILL, shard)) {
                 dueNs += PER_READ_NS;
-                trades.read(nowNs, shard, () -> {}, () -> {});
+                fills.reread(nowNs, shard);
             }
             if (unreadable.affects(Kind.OPEN_ORDER, shard)) {
                 dueNs += PER_READ_NS;

@@ -38,6 +38,11 @@ final class ShrunkOrders {
         orderedLots.put(id, UNKNOWN_LOTS);
     }
 
+    /** Whether it was sent or inherited under this lease, and has not ended. */
+    boolean contains(AttemptId id) {
+        return orderedLots.containsKey(id);
+    }
+
     /** Whether it was sent under this lease, and has not ended. */
     boolean wasSent(AttemptId id) {
         return orderedLots.getOrDefault(id, UNKNOWN_LOTS) != UNKNOWN_LOTS;

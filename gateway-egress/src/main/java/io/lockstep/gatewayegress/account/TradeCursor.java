@@ -22,11 +22,28 @@ final class TradeCursor {
 
     private final Queue<Runnable> waiting = new ArrayDeque<>();
     private long cursor;
+    private long start;
+    private long firstFillNs = Long.MAX_VALUE;
     private long completeNs;
     private boolean wasRead;
 
     TradeCursor(long cursor) {
         this.cursor = cursor;
+        start = cursor;
+    }
+
+    void skipTo(long timeNs, VenueShard shard) {
+        onRead(timeNs, shard, List.of());
+        start = cursor;
+    }
+
+    boolean hasReported() {
+        return firstFillNs != Long.MAX_VALUE;
+    }
+
+    /** Whether the reads began before this time. */
+    boolean startsBefore(long timeNs, VenueShard shard) {
+        return start == 0 || (shard.hasTextIds() ? start : firstFillNs) < timeNs;
     }
 
     /** Where the next read starts. */
@@ -65,6 +82,9 @@ final class TradeCursor {
     }
 
     void onReported(VenueTrade trade) {
+        if (trade.tradeId() > 0) {
+            firstFillNs = Math.min(firstFillNs, trade.venueTimeNs());
+        }
         reported.put(trade.tradeId(), trade.cursor());
         if (reported.size() > REMEMBERED) {
             reported.pollFirstEntry();

@@ -6,7 +6,6 @@ import io.lockstep.gatewayegress.account.OrderOwners.OrderKey;
 import io.lockstep.gatewayegress.account.OrderOwners.Owner;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.VenueShard;
-import io.lockstep.gatewayegress.venue.DamagedFill;
 import io.lockstep.gatewayegress.venue.UnreadableItem;
 import io.lockstep.gatewayegress.venue.UnreadableItem.Kind;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
@@ -21,7 +20,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -114,7 +112,7 @@ final class TradeReader {
     /** Skips the time for which the log has all fills. What others have traded since then belongs to the cell's positions. */
     void resumeAt(Collection<VenueShard> shards, HistoryMark mark) {
         if (mark.fillsNs() > 0) {
-            shards.forEach(shard -> cursor(shard.shardId()).onRead(mark.fillsNs(), shard, List.of()));
+            shards.forEach(shard -> cursor(shard.shardId()).skipTo(mark.fillsNs(), shard));
             sinceNs = Math.min(sinceNs, mark.fillsNs());
         }
     }
@@ -124,7 +122,7 @@ final class TradeReader {
         cursor(shardId).onReported(trade);
     }
 
-    private TradeCursor cursor(int shardId) {
+    TradeCursor cursor(int shardId) {
         return cursors.computeIfAbsent(shardId, _ -> new TradeCursor(0));
     }
 
@@ -137,6 +135,11 @@ final class TradeReader {
         final AttemptId attempt = AttemptId.of(id);
         seen.accept(attempt);
         return attempt;
+    }
+
+    /** Order id 0 if the order is unknown, or none of ours. */
+    AttemptId findAttempt(VenueShard shard, long venueOrderId) {
+        return owners.resolve(foreign(shard), venueOrderId);
     }
 
     private static AttemptId foreign(VenueShard shard) {
@@ -231,33 +234,11 @@ final class TradeReader {
         readPage(read, read.cursor.next());
     }
 
-    /**
-     * The same for a queried order. It also reports that order's fills that lack one field, under their own trade ids, so that
-     * none is booked again once it is readable.
-     *
-     * @param missingLots the ended order's quantity without a reported fill; 0 if that is unknown
-     */
-    void read(long nowNs, VenueShard shard, AttemptId id, LongSupplier missingLots, Runnable then, Runnable failed) {
-        final UnreadableItems.Reading reading = unreadable.begin(Kind.FILL, shard);
-        final Runnable complete = () -> {
-            final List<VenueTrade> fills = reading.damagedFills().stream()
-                    .map(DamagedFill::trade)
-                    .filter(fill ->
-                            owners.resolve(foreign(shard), fill.venueOrderId()).equals(id))
-                    .filter(fill -> !cursor(shard.shardId()).isReported(fill))
-                    .toList();
-            final boolean isAlone = fills.size() == 1 && reading.hasOnlyDamagedFills();
-            for (final VenueTrade fill : fills) {
-                final VenueTrade whole =
-                        isAlone && !fill.isRepresentable() ? fill.withLots(missingLots.getAsLong()) : fill;
-                if (whole.isRepresentable()) {
-                    sink.onTrade(id, whole);
-                    onTold(shard.shardId(), whole);
-                }
-            }
-            then.run();
-        };
-        read(nowNs, shard, complete, failed);
+    /** Reports a fill that no read can. */
+    void onCompleted(AttemptId id, VenueTrade trade) {
+        fromTheBeginning.remove(id.shardId());
+        sink.onTrade(id, trade);
+        onTold(id.shardId(), trade);
     }
 
     private Read begin(long nowNs, VenueShard shard, Runnable then, Runnable failed) {
@@ -277,6 +258,10 @@ final class TradeReader {
     /** Runs an action once the earlier fills of the shard are reported. A new lease drops it, and reads all fills again. */
     void afterFirstRead(VenueShard shard, Runnable action) {
         cursor(shard.shardId()).afterFirstRead(action);
+    }
+
+    boolean hasReported(int shardId) {
+        return cursors.containsKey(shardId) && cursor(shardId).hasReported();
     }
 
     boolean wasRead(VenueShard shard) {

@@ -1,5 +1,6 @@
 package io.lockstep.gatewayegress.account;
 
+import io.lockstep.gatewayegress.GatewayStatus;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.DamagedFill;
@@ -8,11 +9,14 @@ import io.lockstep.gatewayegress.venue.UnreadableItem;
 import io.lockstep.gatewayegress.venue.UnreadableItem.Kind;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -58,7 +62,7 @@ final class UnreadableItems implements Skipping.Listener {
             return count - start;
         }
 
-        /** The skipped fills that lack only one field. Overlapping passes repeat them. */
+        /** The skipped fills with a readable trade id. Overlapping passes repeat them. */
         List<DamagedFill> damagedFills() {
             return damaged.tailMap(start, false).values().stream()
                     .filter(fill -> fill.symbol().equals(listing.symbol))
@@ -66,9 +70,9 @@ final class UnreadableItems implements Skipping.Listener {
                     .toList();
         }
 
-        /** Whether nothing but such fills was skipped meanwhile, in any list. */
-        boolean hasOnlyDamagedFills() {
-            return damaged.tailMap(start, false).size() == skips();
+        /** Whether those are all the skipped fills that may be of its symbol. */
+        boolean hasAllTradeIds() {
+            return skipped().stream().allMatch(item -> lastAnonymous.getOrDefault(item, 0L) <= start);
         }
 
         /** Whether it has read everything that a shard may use. */
@@ -87,6 +91,12 @@ final class UnreadableItems implements Skipping.Listener {
 
     /** Skips are numbered from 1. */
     private final Map<UnreadableItem, Long> lastSkips = new LinkedHashMap<>();
+
+    /** The same for the skips of fills without a readable trade id. */
+    private final Map<UnreadableItem, Long> lastAnonymous = new HashMap<>();
+
+    /** The symbols whose unreadable fills are all booked. */
+    private final Set<String> booked = new HashSet<>();
 
     /** By the number of their skip. */
     private final NavigableMap<Long, DamagedFill> damaged = new TreeMap<>();
@@ -108,22 +118,40 @@ final class UnreadableItems implements Skipping.Listener {
 
     @Override
     public void onSkipped(UnreadableItem item, String cause) {
+        skip(item, cause);
+        if (item.kind() == Kind.FILL) {
+            lastAnonymous.put(item, count);
+        }
+    }
+
+    @Override
+    public void onDamaged(UnreadableItem item, String cause, DamagedFill fill) {
+        skip(item, cause);
+        if (damaged.size() >= MAX_REMEMBERED) {
+            damaged.pollFirstEntry();
+        }
+        damaged.put(count, fill);
+    }
+
+    private void skip(UnreadableItem item, String cause) {
         if (!isCurrent(item)) {
+            booked.removeIf(symbol -> item.kind() == Kind.FILL && item.isOf(symbol));
             LOG.warn("{}: {}", describe(item), cause);
         }
         if (lastSkips.size() >= MAX_REMEMBERED) {
             lastSkips.keySet().removeIf(each -> !each.affectsAny(shards));
+            lastAnonymous.keySet().retainAll(lastSkips.keySet());
         }
         lastSkips.put(item, ++count);
         reviewNs = 0;
     }
 
-    @Override
-    public void onDamaged(DamagedFill fill) {
-        if (damaged.size() >= MAX_REMEMBERED) {
-            damaged.pollFirstEntry();
+    void setBooked(VenueShard shard, boolean isBooked) {
+        if (isBooked) {
+            booked.add(shard.symbol());
+        } else {
+            booked.remove(shard.symbol());
         }
-        damaged.put(count, fill);
     }
 
     void onMisnamedFill(AttemptId order) {
@@ -211,7 +239,8 @@ final class UnreadableItems implements Skipping.Listener {
                         lastSkips.keySet().stream().filter(item -> item.kind() != Kind.PAST_ORDER && isCurrent(item)))
                 .distinct()
                 .map(this::describe)
-                .sorted();
+                .sorted(Comparator.comparing((String text) -> !text.contains(GatewayStatus.NO_STOP))
+                        .thenComparing(Comparator.naturalOrder()));
         return Stream.concat(misnamed.values().stream().map(UnreadableItems::describe), items)
                 .limit(MAX_WARNINGS);
     }
@@ -219,8 +248,8 @@ final class UnreadableItems implements Skipping.Listener {
     private static String describe(AttemptId misnamed) {
         return "entries are stopped on shards [" + misnamed.shardId() + "], because the venue reported a fill of order "
                 + misnamed.orderId()
-                + " with a wrong client order id. It is booked as an outside trade, without its owner's stop:"
-                + " close that position or set a stop, and restart the gateway";
+                + " with a wrong client order id. It is booked as an outside trade, so " + GatewayStatus.NO_STOP
+                + ": close that position or set a stop, and restart the gateway";
     }
 
     private String describe(UnreadableItem item) {
@@ -234,7 +263,11 @@ final class UnreadableItems implements Skipping.Listener {
         return "entries are stopped on " + (stopped.size() == shards.size() ? "all shards" : "shards " + stopped)
                 + ", because the venue lists " + item
                 + switch (item.kind()) {
-                    case FILL -> ". A position from that fill may have no stop: check it at the exchange";
+                    case FILL ->
+                        booked.contains(item.symbol())
+                                ? ". It is booked, so stops cover it. An unreadable fee counts as 0, and an unreadable price as the order's average"
+                                : ". It is not booked yet, so " + GatewayStatus.NO_STOP
+                                        + ": compare the position with the exchange's, and close the difference there or set a stop there";
                     case INSTRUMENT -> ". Exits may fail too: check the position and its backstop at the exchange";
                     default -> "";
                 };

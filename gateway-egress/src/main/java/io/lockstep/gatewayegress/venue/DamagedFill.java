@@ -2,17 +2,21 @@ package io.lockstep.gatewayegress.venue;
 
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
+import io.lockstep.statemachine.engine.order.ExecutionReport;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
- * A listed fill with one unreadable field that the ledger does not need, or that its order's report supplies.
+ * The readable part of an unreadable listed fill. That includes at least its trade id, by which the engine detects duplicates.
  *
- * @param trade its quantity is 0 if that is the field
+ * @param trade an unreadable price, quantity, fee or time is 0
  */
 public record DamagedFill(String symbol, VenueTrade trade) {
-    /** A valid quantity that is read as 0 lots. */
-    public static final String NO_QUANTITY = "0." + "0".repeat(29) + "1";
+    /** A valid price or quantity that is read as 0. */
+    public static final String NO_AMOUNT = "0." + "0".repeat(29) + "1";
 
     /** The row is skipped like any unreadable one, and the listener also gets the rest of it. */
     static final class Found extends IOException {
@@ -26,27 +30,62 @@ public record DamagedFill(String symbol, VenueTrade trade) {
         }
     }
 
-    /** @param neutralValues by the name of each such field */
-    public static VenueTrade read(
+    /**
+     * Returns the exception with which to skip a row.
+     *
+     * @param blanks a valid value for each field but the trade id, with "0" for the order id. A fee follows its asset
+     */
+    public static IOException salvage(
+            IOException cause,
             FlatJson json,
             String p,
             VenueShard shard,
-            Map<String, String> neutralValues,
-            FlatJson.Element<VenueTrade> row)
-            throws IOException {
+            List<Map.Entry<String, String>> blanks,
+            FlatJson.Element<VenueTrade> reader) {
+        final Map<String, String> replaced = new HashMap<>();
+        blanks.forEach(blank -> replaced.put(blank.getKey(), blank.getValue()));
         try {
-            return row.read(json, p);
-        } catch (IOException e) {
-            for (final Map.Entry<String, String> field : neutralValues.entrySet()) {
-                final VenueTrade trade;
+            for (final Map.Entry<String, String> blank : blanks) {
+                replaced.remove(blank.getKey());
                 try {
-                    trade = row.read(json.with(p, field.getKey(), field.getValue()), p);
+                    reader.read(json.with(p, replaced), p);
                 } catch (IOException _) {
-                    continue; // another field is unreadable
+                    replaced.put(blank.getKey(), blank.getValue());
                 }
-                throw new Found(e, new DamagedFill(shard.symbol(), trade));
             }
-            throw e;
+            return new Found(cause, new DamagedFill(shard.symbol(), reader.read(json.with(p, replaced), p)));
+        } catch (IOException _) {
+            return cause;
         }
+    }
+
+    public boolean hasOrderId() {
+        final VenueTrade.OriginalIds ids = trade.originalIds();
+        return ids == null ? trade.venueOrderId() != 0 : !ids.order().equals("0");
+    }
+
+    public boolean hasQuantity() {
+        return trade.exactLots().signum() > 0;
+    }
+
+    /** Takes what is missing from the order's report. */
+    public VenueTrade complete(VenueShard shard, VenueOrder order, VenueOrder.Traded traded, BigDecimal lots) {
+        final BigDecimal averageTicks = traded.averagePrice().movePointLeft(shard.priceExponent());
+        return new VenueTrade(
+                order.clientOrderId(),
+                order.venueOrderId(),
+                trade.tradeId(),
+                traded.side(),
+                trade.priceTicks() > 0 ? trade.priceTicks() : Math.round(averageTicks.doubleValue()),
+                lots.longValue(),
+                trade.feeUnits(),
+                trade.feeAsset(),
+                trade.isMaker(),
+                trade.venueTimeNs() > 0 ? trade.venueTimeNs() : traded.updatedNs(),
+                order.origin(),
+                trade.originalIds(),
+                lots.remainder(BigDecimal.ONE)
+                        .movePointRight(ExecutionReport.FRACTION_DIGITS)
+                        .longValue());
     }
 }

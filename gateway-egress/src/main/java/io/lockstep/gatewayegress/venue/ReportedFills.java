@@ -23,7 +23,7 @@ public final class ReportedFills<K> {
         if (fills.size() > REMEMBERED_ORDERS) {
             fills.pollFirstEntry();
         }
-        return ofOrder.put(trade.tradeId(), trade.exactLots()) == null;
+        return ofOrder.putIfAbsent(trade.tradeId(), trade.exactLots()) == null;
     }
 
     public BigDecimal lots(K order) {

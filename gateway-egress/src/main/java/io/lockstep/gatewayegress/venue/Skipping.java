@@ -23,8 +23,10 @@ public final class Skipping {
     public interface Listener {
         void onSkipped(UnreadableItem item, String cause);
 
-        /** Follows {@link #onSkipped} if the item is such a fill. */
-        default void onDamaged(DamagedFill fill) {}
+        /** Replaces {@link #onSkipped} for a fill with a readable trade id. */
+        default void onDamaged(UnreadableItem item, String cause, DamagedFill fill) {
+            onSkipped(item, cause);
+        }
     }
 
     private @Nullable Listener listener;
@@ -67,9 +69,11 @@ public final class Skipping {
                 throw new IOException(skipped + ": " + cause, e);
             }
             count++;
-            listener.onSkipped(skipped, cause.substring(0, Math.min(cause.length(), MAX_CAUSE_LENGTH)));
+            final String shortCause = cause.substring(0, Math.min(cause.length(), MAX_CAUSE_LENGTH));
             if (e instanceof DamagedFill.Found found) {
-                listener.onDamaged(found.fill);
+                listener.onDamaged(skipped, shortCause, found.fill);
+            } else {
+                listener.onSkipped(skipped, shortCause);
             }
             return Optional.empty();
         }

@@ -115,24 +115,6 @@ public record VenueTrade(
         return originalIds == null ? tradeId : venueTimeNs;
     }
 
-    /** @param lots a whole number */
-    public VenueTrade withLots(long lots) {
-        return new VenueTrade(
-                clientOrderId,
-                venueOrderId,
-                tradeId,
-                side,
-                priceTicks,
-                lots,
-                feeUnits,
-                feeAsset,
-                isMaker,
-                venueTimeNs,
-                origin,
-                originalIds,
-                0);
-    }
-
     /** The same, now that it is known who made the order. */
     public VenueTrade madeBy(FillOrigin newOrigin) {
         return newOrigin == origin

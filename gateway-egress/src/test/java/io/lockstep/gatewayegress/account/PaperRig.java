@@ -88,6 +88,11 @@ final class PaperRig implements AutoCloseable {
     /** As "ORDER: LOTS at TICKS". */
     final List<String> fills = new ArrayList<>();
 
+    /** By trade id, deduplicated as in the engine. */
+    final Map<Long, Fill> bookedFills = new LinkedHashMap<>();
+
+    record Fill(long orderId, io.lockstep.codecs.log.Side side, long lots, long ticks, long feeUnits) {}
+
     /** "ASSET UNITS" by id, deduplicated as in the engine. */
     final Map<Long, String> transfers = new LinkedHashMap<>();
 
@@ -351,6 +356,14 @@ final class PaperRig implements AutoCloseable {
             reports.add(report.kind() + " " + report.orderId());
             if (report.kind() == ExecutionKind.FILL) {
                 fills.add(report.orderId() + ": " + report.quantityLots() + " at " + report.priceTicks());
+                bookedFills.putIfAbsent(
+                        report.tradeId(),
+                        new Fill(
+                                report.orderId(),
+                                report.side(),
+                                report.quantityLots(),
+                                report.priceTicks(),
+                                report.feeUnits()));
             }
             feeUnits += report.feeUnits();
             if (report.kind() == ExecutionKind.EXPIRED && report.attempt() == 0) {

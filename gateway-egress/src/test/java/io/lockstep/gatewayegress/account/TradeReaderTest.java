@@ -44,7 +44,15 @@ final class TradeReaderTest {
         return new KnownOrders(
                 new ReportWriter(0, new LogWriter(1, 1, 1 << 20)),
                 reader,
-                new Doubts(0, 0, new Inquiry(venue, Map.of(), reader, this::noOrders)),
+                new Doubts(
+                        0,
+                        0,
+                        new Inquiry(
+                                venue,
+                                Map.of(),
+                                reader,
+                                new FillCompletion(List.of(), reader, this::noOrders),
+                                this::noOrders)),
                 new Cancels(venue, Map.of(), (_, _) -> {}, _ -> {}),
                 Map.of(),
                 _ -> {});

@@ -5,9 +5,14 @@ import static io.lockstep.gatewayegress.account.PaperRig.PRICE_TICKS;
 import static io.lockstep.gatewayegress.account.PaperRig.SECOND_NS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.codecs.log.Side;
+import io.lockstep.codecs.outbox.OrderType;
+import io.lockstep.codecs.outbox.TimeInForce;
 import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.gatewayegress.GatewayStatus;
 import io.lockstep.gatewayegress.outbox.AttemptId;
+import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.ResolveRequest;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.ListedOrder;
@@ -27,6 +32,7 @@ import io.lockstep.statemachine.engine.order.NotSentCause;
 import io.lockstep.venue.exchange.listing.Market;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -54,6 +60,10 @@ final class UnreadableItemsTest {
             Venue.BYBIT_SPOT,
             Venue.BYBIT_LINEAR);
     private static final Set<String> NAMES = Set.of("symbol", "instId", "asset", "ccy", "coin", "currency");
+
+    private static final Set<String> TRADE_IDS = Set.of("id", "tradeId", "execId");
+    private static final Set<String> FEES =
+            Set.of("commission", "commissionAsset", "fee", "feeCcy", "execFee", "feeCurrency");
 
     /** Any text is valid in these. Damage changes the row, but no other. */
     private static final Set<String> FREE_TEXT =
@@ -430,48 +440,142 @@ final class UnreadableItemsTest {
     }
 
     private void leaseUntraded(Venue market) throws IOException {
-        rig = new PaperRig(directory, market, 3);
+        rig = new PaperRig(Files.createTempDirectory(directory, "rig"), market, 3);
         rig.lease();
     }
 
+    static Stream<Arguments> leases() {
+        return MARKETS.stream().flatMap(market -> Stream.of(false, true).map(each -> Arguments.of(market, each)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("leases")
+    void shouldBookAMissedFillOnceWhicheverListedFieldIsDamaged(Venue market, boolean isInherited) throws IOException {
+        missFill(market);
+        final Set<String> fields = new LinkedHashSet<>();
+        rig.wire.tamper = (target, body) -> {
+            RowDamage.fields(isFillList(target) ? body : "", COIN).forEach(fields::add);
+            return body;
+        };
+        rig.lease();
+        final PaperRig.Fill intact = List.copyOf(rig.bookedFills.values()).getFirst();
+        assertThat(fields).hasSizeGreaterThan(8);
+
+        for (final String field : fields) {
+            rig.close();
+            final AttemptId order;
+            if (isInherited) {
+                order = missFill(market);
+                damage(Listed.FILLS, COIN, List.of(field), RowDamage.GARBAGE);
+                takeOver(order);
+            } else {
+                leaseUntraded(market);
+                missEvents();
+                damage(Listed.FILLS, COIN, List.of(field), RowDamage.GARBAGE);
+                order = rig.place(1, 2 * COIN_LOTS, 0);
+                rig.run(60);
+            }
+
+            final boolean isAnonymous = TRADE_IDS.contains(field);
+            final long fee = FEES.contains(field) && !rig.bookedFills.containsValue(intact) ? 0 : intact.feeUnits();
+            final var fill = new PaperRig.Fill(order.orderId(), Side.BUY, 2 * COIN_LOTS, PRICE_TICKS + 1, fee);
+            assertThat(rig.bookedFills.values()).as(field).hasSize(isAnonymous ? 0 : 1);
+            assertThat(warnsOfNoStop()).as(field).isEqualTo(isAnonymous);
+            assertThat(rig.gateway.inDoubt()).as(field).isEqualTo(isAnonymous ? 1 : 0);
+
+            restartAndTakeOver(order);
+            damageFills("none", RowDamage.GARBAGE);
+            rig.run(12);
+            restartAndTakeOver(order);
+            assertThat(rig.bookedFills.values()).as(field).containsExactly(fill);
+            assertThat(enters(1)).as(field).isTrue();
+        }
+    }
+
     @ParameterizedTest
     @MethodSource("markets")
-    void shouldCompleteAnUnreadableFillFromItsOrderAndBookItOnce(Venue market) throws IOException {
-        leaseUntraded(market);
-        damageFills("l " + Listed.FILLS.fields, RowDamage.GARBAGE);
-        final AttemptId order = rig.place(1, 3 * COIN_LOTS, 0);
-        rig.run(45);
+    void shouldBookTheUnreadableQuantitiesOfAnOpenOrder(Venue market) throws IOException {
+        final AttemptId order = fillTwiceUnreadably(market);
+        rig.run(90);
 
-        assertThat(rig.fills).containsExactly(order.orderId() + ": " + 3 * COIN_LOTS + " at " + (PRICE_TICKS + 1));
-        assertThat(rig.gateway.inDoubt()).isZero();
+        assertThat(bookedLots(order)).isEqualTo(2 * COIN_LOTS);
+        assertThat(rig.watch.warnings()).anyMatch(each -> each.contains("An unreadable fee counts as 0"));
 
         damageFills("none", RowDamage.GARBAGE);
-        rig.run(25);
-        assertThat(rig.fills).hasSize(1);
-        assertThat(enters(1)).isTrue();
+        restartAndTakeOver(order);
+        assertThat(bookedLots(order)).isEqualTo(2 * COIN_LOTS);
     }
 
+    /** The earlier lease may have booked either fill, so the order's report does not tell what the engine lacks. */
     @ParameterizedTest
     @MethodSource("markets")
-    void shouldCompleteAFillWithoutALiquidityFlagAfterATakeover(Venue market) throws IOException {
-        final AttemptId order = missFill(market);
-        damageFills(market.name().startsWith("OKX") ? "execType" : "isMaker maker", RowDamage.GARBAGE);
-        takeOver(order);
+    void shouldWarnOfSeveralUnreadableQuantitiesAfterATakeoverUntilOneIsLeft(Venue market) throws IOException {
+        final AttemptId order = fillTwiceUnreadably(market);
+        restartAndTakeOver(order);
 
-        assertThat(rig.fills).containsExactly(order.orderId() + ": " + 2 * COIN_LOTS + " at " + (PRICE_TICKS + 1));
-    }
-
-    /** An earlier lease may have booked a part of the order, so its report does not give the fill's quantity. */
-    @ParameterizedTest
-    @MethodSource("markets")
-    void shouldStopEntriesAndWarnIfAFillCannotBeCompleted(Venue market) throws IOException {
-        final AttemptId order = missFill(market);
-        damageFills(Listed.FILLS.fields, RowDamage.GARBAGE);
-        takeOver(order);
-
-        assertThat(rig.fills).isEmpty();
-        assertThat(rig.watch.warnings()).anyMatch(each -> each.matches(".*unreadable fill of XAB.*may have no stop.*"));
+        assertThat(rig.bookedFills).isEmpty();
+        assertThat(warnsOfNoStop()).isTrue();
         assertThat(enters(1)).isFalse();
+
+        damageFills(Listed.FILLS.fields, RowDamage.GARBAGE);
+        rig.run(30);
+        assertThat(bookedLots(order)).isEqualTo(2 * COIN_LOTS);
+        assertThat(warnsOfNoStop()).isFalse();
+    }
+
+    /** An order for three coins stays open after two fills of one coin. */
+    private AttemptId fillTwiceUnreadably(Venue market) throws IOException {
+        leaseUntraded(market);
+        rig.venue.marketData().bestQuote(rig.nowNs, 1, rig.nowNs, PRICE_TICKS - 20, COIN_LOTS, PRICE_TICKS, COIN_LOTS);
+        final AttemptId id = new AttemptId(1, 1_000, 1);
+        rig.gateway.onPlace(
+                rig.nowNs,
+                new PlaceRequest(
+                        id,
+                        rig.epoch,
+                        io.lockstep.codecs.outbox.Side.BUY,
+                        OrderType.LIMIT,
+                        TimeInForce.GTC,
+                        false,
+                        false,
+                        PRICE_TICKS - 10,
+                        3 * COIN_LOTS,
+                        rig.nowNs,
+                        rig.nowNs + 5 * SECOND_NS,
+                        0));
+        rig.run(1);
+        missEvents();
+        rig.wire.tamper =
+                (target, body) -> isFillList(target) ? body.replaceAll("\"(qty|fillSz|execQty)\":\"", "$0x") : body;
+        for (int i = 0; i < 2; i++) {
+            rig.venue.marketData().trade(rig.nowNs, 1, Side.SELL, rig.nowNs, PRICE_TICKS - 10, COIN_LOTS);
+            rig.run(1);
+        }
+        return id;
+    }
+
+    private void missEvents() {
+        rig.wire.tamperEvent = body -> isEvent(body) ? body.replaceAll("\"(l|fillSz|execQty)\":\"", "$0x") : body;
+    }
+
+    private static boolean isFillList(String target) {
+        return target.matches(".*(" + Listed.FILLS.paths + ").*");
+    }
+
+    private long bookedLots(AttemptId order) {
+        assertThat(rig.bookedFills.values()).allMatch(fill -> fill.orderId() == order.orderId());
+        return rig.bookedFills.values().stream().mapToLong(PaperRig.Fill::lots).sum();
+    }
+
+    private boolean warnsOfNoStop() {
+        return rig.watch.warnings().stream().anyMatch(each -> each.contains(GatewayStatus.NO_STOP));
+    }
+
+    private void restartAndTakeOver(AttemptId order) {
+        final var tamper = rig.wire.tamper;
+        rig.restart();
+        rig.wire.tamper = tamper;
+        takeOver(order);
     }
 
     @ParameterizedTest
@@ -507,6 +611,7 @@ final class UnreadableItemsTest {
         rig.run(1);
         rig.restart();
         rig.fills.clear();
+        rig.bookedFills.clear();
         return order;
     }
 

@@ -40,7 +40,7 @@ final class GatewayAlerts {
                 .forEach(warning -> alerts.add(new Alert(
                         Topic.ACCOUNT,
                         account.id() + "/" + warning,
-                        Severity.WARNING,
+                        warning.contains(GatewayStatus.NO_STOP) ? Severity.CRITICAL : Severity.WARNING,
                         scopes,
                         "Account " + account.id() + ": " + warning,
                         "See \"Account health\" in ops/docs/trading/connect-account.md.")));

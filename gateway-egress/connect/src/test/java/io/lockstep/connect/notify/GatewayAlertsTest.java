@@ -20,6 +20,12 @@ final class GatewayAlertsTest {
     }
 
     @Test
+    void shouldBeCriticalIfAPositionMayHaveNoStop() {
+        assertThat(after("'epoch':1,'warnings':['a fill is not booked, so " + GatewayStatus.NO_STOP + "']"))
+                .containsExactly("ACCOUNT CRITICAL");
+    }
+
+    @Test
     void shouldFollowTheLeaseHolder() {
         assertThat(after("'epoch':1,'problem':'queries fail','warnings':['the key expires']"))
                 .containsExactly("VENUE_DOWN CRITICAL", "ACCOUNT WARNING");

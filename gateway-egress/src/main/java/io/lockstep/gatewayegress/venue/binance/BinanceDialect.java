@@ -35,6 +35,22 @@ enum BinanceDialect {
     SPOT("/ws-api/v3", "/api/v3", "myTrades"),
     USDM("/ws-fapi/v1", "/fapi/v1", "userTrades");
 
+    private static final List<Map.Entry<String, String>> BLANK_FILL = List.of(
+            Map.entry("orderId", "0"),
+            Map.entry("isBuyer", "true"),
+            Map.entry("buyer", "true"),
+            Map.entry("price", DamagedFill.NO_AMOUNT),
+            Map.entry("qty", DamagedFill.NO_AMOUNT),
+            Map.entry("commissionAsset", ""),
+            Map.entry("commission", "0"),
+            Map.entry("isMaker", "false"),
+            Map.entry("maker", "false"),
+            Map.entry("time", "0"));
+    private static final VenueOrder.TradedFields SPOT_TRADED =
+            new VenueOrder.TradedFields("executedQty", "cummulativeQuoteQty", true, "time", "updateTime");
+    private static final VenueOrder.TradedFields USDM_TRADED =
+            new VenueOrder.TradedFields("executedQty", "avgPrice", false, "time", "updateTime");
+
     /** Errors after which it is open whether something was done. The two of a duplicate id: it exists, so it was sent. */
     private static final Set<Long> UNKNOWN_OUTCOME = Set.of(-1000L, -1001L, -1006L, -1007L, -4116L);
 
@@ -192,6 +208,10 @@ enum BinanceDialect {
                 VenueNumbers.optional(json, json.path(prefix, "executedQty")));
     }
 
+    static VenueOrder queriedOrder(FlatJson json, String p) throws IOException {
+        return order(json, p).withTraded(json, p, json.has(json.path(p, "avgPrice")) ? USDM_TRADED : SPOT_TRADED);
+    }
+
     static VenueOrder openOrder(FlatJson json) throws IOException {
         return order(json, "")
                 .withStop(
@@ -214,12 +234,11 @@ enum BinanceDialect {
 
     /** A trade in the words of REST: without the order's own name. */
     VenueTrade trade(FlatJson json, VenueShard shard) throws IOException {
-        return DamagedFill.read(
-                json,
-                "",
-                shard,
-                Map.of("qty", DamagedFill.NO_QUANTITY, this == SPOT ? "isMaker" : "maker", "false"),
-                (row, _) -> intactTrade(row, shard));
+        try {
+            return intactTrade(json, shard).listedFor(shard, json.find("positionSide"));
+        } catch (IOException e) {
+            throw DamagedFill.salvage(e, json, "", shard, BLANK_FILL, (row, _) -> intactTrade(row, shard));
+        }
     }
 
     private VenueTrade intactTrade(FlatJson json, VenueShard shard) throws IOException {

@@ -199,11 +199,7 @@ final class BinanceQueries implements AccountQueries {
                 params,
                 BinanceFields.TRADE,
                 then,
-                BinanceLists.of(
-                        skipping(),
-                        Kind.FILL,
-                        shard.symbol(),
-                        document -> dialect.trade(document, shard).listedFor(shard, document.find("positionSide"))));
+                BinanceLists.of(skipping(), Kind.FILL, shard.symbol(), document -> dialect.trade(document, shard)));
     }
 
     @Override

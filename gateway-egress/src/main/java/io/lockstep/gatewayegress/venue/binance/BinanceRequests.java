@@ -51,7 +51,7 @@ final class BinanceRequests {
     /** The response to the cancellation of a conditional order has no status. */
     private static VenueOrder result(FlatJson json) throws IOException {
         if (!json.has("result.algoId")) {
-            return BinanceDialect.order(json, "result.");
+            return BinanceDialect.queriedOrder(json, "result.");
         }
         return json.has("result.algoStatus")
                 ? AlgoOrders.read(json, "result.").stop()

@@ -29,6 +29,8 @@ import java.util.stream.Stream;
 
 /** The REST queries of a session. They run at the session's own time. */
 final class BybitQueries implements AccountQueries {
+    private static final VenueOrder.TradedFields TRADED =
+            new VenueOrder.TradedFields("cumExecQty", "avgPrice", false, "createdTime", "updatedTime");
     private static final long WINDOW_MS = TimeUnit.DAYS.toMillis(7);
 
     /** A period ends this far in the future, in case the venue's clock is ahead. */
@@ -60,7 +62,7 @@ final class BybitQueries implements AccountQueries {
     private record Listed(VenueOrder order, BigDecimal filled, long createdMs) {
         static Listed read(FlatJson json, String p) throws IOException {
             return new Listed(
-                    BybitDialect.order(json, p),
+                    BybitDialect.order(json, p).withTraded(json, p, TRADED),
                     BybitDialect.amount(json, p + "cumExecQty"),
                     json.number(p + "createdTime"));
         }
@@ -121,7 +123,8 @@ final class BybitQueries implements AccountQueries {
         new Pages<>(
                         session,
                         "execution/list",
-                        (json, p) -> Optional.of(Map.entry(json.text(p + "execId"), quantity(json, p, listed.filled))))
+                        (json, p) ->
+                                Optional.of(Map.entry(json.optional(p + "execId"), quantity(json, p, listed.filled))))
                 .read(List.of(query + "&limit=100"), VenueAnswer.onOk(compare, then));
     }
 
@@ -177,10 +180,7 @@ final class BybitQueries implements AccountQueries {
     public void trades(long nowNs, VenueShard shard, long fromNs, Consumer<VenueAnswer<List<VenueTrade>>> then) {
         final boolean isFirst = fromNs <= 1;
         final long fromMs = isFirst ? session.venueMs() - FIRST_READ_MS : TimeUnit.NANOSECONDS.toMillis(fromNs);
-        final FlatJson.Element<Optional<Execution>> fill =
-                (json, p) -> Execution.isFill(json, p) && Execution.isOf(shard, json, p)
-                        ? Optional.of(Execution.read(json, p, shard))
-                        : Optional.empty();
+        final FlatJson.Element<Optional<Execution>> fill = (json, p) -> Execution.listed(json, p, shard);
         final Consumer<VenueAnswer<List<Execution>>> sorted =
                 VenueAnswer.map(fills -> oldestFirst(fills.stream(), fromNs), then);
         final List<String> windows = windows(dialect.about(shard) + "&limit=100", fromMs);
@@ -217,8 +217,9 @@ final class BybitQueries implements AccountQueries {
         final Pages<Map.Entry<Integer, Execution>> pages =
                 Pages.skipping(session, "execution/list", Kind.FILL, "", (json, p) -> {
                     for (final VenueShard shard : wanted) {
-                        if (Execution.isFill(json, p) && Execution.isOf(shard, json, p)) {
-                            return Optional.of(Map.entry(shard.shardId(), Execution.read(json, p, shard)));
+                        final Optional<Execution> fill = Execution.listed(json, p, shard);
+                        if (fill.isPresent()) {
+                            return Optional.of(Map.entry(shard.shardId(), fill.get()));
                         }
                     }
                     return Optional.empty();

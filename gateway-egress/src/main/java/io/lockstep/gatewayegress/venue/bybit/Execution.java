@@ -15,6 +15,7 @@ import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A fill as Bybit reports it, on the stream and in the history.
@@ -29,8 +30,17 @@ record Execution(VenueTrade trade, long sequence, BigDecimal leaves) {
             .thenComparingLong(Execution::sequence)
             .thenComparing(Execution::leaves, Comparator.reverseOrder());
 
-    private static final Map<String, String> NEUTRAL_VALUES =
-            Map.of("execQty", DamagedFill.NO_QUANTITY, "orderLinkId", "", "isMaker", "false");
+    private static final List<Map.Entry<String, String>> BLANK_FILL = List.of(
+            Map.entry("orderId", "0"),
+            Map.entry("orderLinkId", ""),
+            Map.entry("execType", "Trade"),
+            Map.entry("side", "Buy"),
+            Map.entry("execPrice", DamagedFill.NO_AMOUNT),
+            Map.entry("execQty", DamagedFill.NO_AMOUNT),
+            Map.entry("feeCurrency", ""),
+            Map.entry("execFee", "0"),
+            Map.entry("isMaker", "false"),
+            Map.entry("execTime", "0"));
 
     /**
      * Funding and session settlement are listed as executions, but change no position. A stock split changes one without a
@@ -50,9 +60,18 @@ record Execution(VenueTrade trade, long sequence, BigDecimal leaves) {
         return shard.positionSide() != (isLong ? PositionSide.SHORT : PositionSide.LONG);
     }
 
+    /** A row of the history, if it is one of the shard's fills. */
+    static Optional<Execution> listed(FlatJson json, String p, VenueShard shard) throws IOException {
+        try {
+            return isFill(json, p) && isOf(shard, json, p) ? Optional.of(read(json, p, shard)) : Optional.empty();
+        } catch (IOException e) {
+            throw DamagedFill.salvage(e, json, p, shard, BLANK_FILL, (row, _) -> trade(row, p, shard));
+        }
+    }
+
     static Execution read(FlatJson json, String p, VenueShard shard) throws IOException {
         return new Execution(
-                DamagedFill.read(json, p, shard, NEUTRAL_VALUES, (row, _) -> trade(row, p, shard)),
+                trade(json, p, shard),
                 BybitDialect.amount(json, p + "seq").longValue(),
                 BybitDialect.amount(json, p + "leavesQty"));
     }

@@ -76,8 +76,7 @@ record AccountFills(OkxDialect dialect, OkxPages pages, List<VenueShard> shards)
         final List<Fill> fills = new ArrayList<>();
         for (final VenueShard shard : shards) {
             if (shard.symbol().equals(symbol)) {
-                fills.add(new Fill(
-                        shard.shardId(), OkxDialect.trade(json, p, shard).listedFor(shard, json.find(p + "posSide"))));
+                fills.add(new Fill(shard.shardId(), OkxDialect.trade(json, p, shard)));
             }
         }
         return fills;

@@ -19,6 +19,7 @@ import io.lockstep.gatewayegress.venue.protocol.RequestBudget.Counted;
 import io.lockstep.gatewayegress.venue.protocol.TimeQuestions;
 import io.lockstep.gatewayegress.venue.protocol.VenueNumbers;
 import java.io.IOException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -29,6 +30,21 @@ enum OkxDialect {
     SPOT,
     SWAP,
     FUTURES;
+
+    private static final List<Map.Entry<String, String>> BLANK_FILL = List.of(
+            Map.entry("ordId", "0"),
+            Map.entry("clOrdId", ""),
+            Map.entry("subType", "1"),
+            Map.entry("side", "buy"),
+            Map.entry("fillPx", DamagedFill.NO_AMOUNT),
+            Map.entry("fillSz", DamagedFill.NO_AMOUNT),
+            Map.entry("feeCcy", ""),
+            Map.entry("fee", "0"),
+            Map.entry("execType", "T"),
+            Map.entry("fillTime", "0"),
+            Map.entry("ts", "0"));
+    private static final VenueOrder.TradedFields TRADED =
+            new VenueOrder.TradedFields("accFillSz", "avgPx", false, "cTime", "uTime");
 
     /** An order is not there: never was, or was cancelled without a trade more than two hours ago. */
     static final int UNKNOWN_ORDER = -51603;
@@ -161,6 +177,10 @@ enum OkxDialect {
                 VenueNumbers.optional(json, json.path(p, "accFillSz")));
     }
 
+    static VenueOrder queriedOrder(FlatJson json, String p) throws IOException {
+        return order(json, p).withTraded(json, p, TRADED);
+    }
+
     /** A request that the venue took: what becomes of it the stream tells. */
     static VenueOrder taken(FlatJson json, String p) throws IOException {
         return new VenueOrder(
@@ -172,12 +192,13 @@ enum OkxDialect {
     /** A fill in the words of REST. */
     static VenueTrade trade(FlatJson json, String p, VenueShard shard) throws IOException {
         final String time = json.has(p + "fillTime") ? "fillTime" : "ts";
-        return DamagedFill.read(
-                json,
-                p,
-                shard,
-                Map.of("fillSz", DamagedFill.NO_QUANTITY, "clOrdId", "", "execType", "T"),
-                (row, _) -> trade(row, p, shard, "fee", "feeCcy", time));
+        final FlatJson.Element<VenueTrade> fill = (row, _) -> trade(row, p, shard, "fee", "feeCcy", time);
+        try {
+            json.number(p + "billId"); // the list skips a row without it
+            return fill.read(json, p).listedFor(shard, json.find(p + "posSide"));
+        } catch (IOException e) {
+            throw DamagedFill.salvage(e, json, p, shard, BLANK_FILL, fill);
+        }
     }
 
     /** The last fill of an order, in the words of the stream. */

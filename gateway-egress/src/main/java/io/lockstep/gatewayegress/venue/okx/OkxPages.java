@@ -53,9 +53,10 @@ record OkxPages(OkxRest rest) {
                                         element.kind,
                                         params.getOrDefault("instId", json.find(p + "instId")),
                                         json.find(p + "ccy"),
-                                        () -> new Line<>(
-                                                Long.toString(json.number(p + element.id)),
-                                                element.reader.read(json, p)))),
+                                        () -> {
+                                            final T value = element.reader.read(json, p);
+                                            return new Line<>(Long.toString(json.number(p + element.id)), value);
+                                        })),
                 body.size("data"));
         rest.get(
                 nowNs,

@@ -67,7 +67,7 @@ final class OkxQueries implements AccountQueries {
     }
 
     private static VenueOrder onlyOrder(FlatJson body) throws IOException {
-        final List<VenueOrder> orders = body.list("data", OkxDialect::order);
+        final List<VenueOrder> orders = body.list("data", OkxDialect::queriedOrder);
         if (orders.size() != 1) {
             throw new IOException(orders.size() + " orders in OKX's response to a query for one order");
         }
@@ -217,11 +217,8 @@ final class OkxQueries implements AccountQueries {
     public void trades(long nowNs, VenueShard shard, long fromTradeId, Consumer<VenueAnswer<List<VenueTrade>>> then) {
         final Map<String, String> params = params("instType", dialect.name());
         params.put("instId", shard.symbol());
-        final Element<VenueTrade> fill = new Element<>(
-                Kind.FILL,
-                OkxFields.FILL,
-                BILL,
-                (json, p) -> OkxDialect.trade(json, p, shard).listedFor(shard, json.find(p + "posSide")));
+        final Element<VenueTrade> fill =
+                new Element<>(Kind.FILL, OkxFields.FILL, BILL, (json, p) -> OkxDialect.trade(json, p, shard));
         final Predicate<VenueTrade> isBefore = trade -> trade.tradeId() > 0 && trade.tradeId() < fromTradeId;
         final Consumer<VenueAnswer<List<VenueTrade>>> sorted = answer -> then.accept(
                 answer instanceof VenueAnswer.Ok<List<VenueTrade>>(var trades)

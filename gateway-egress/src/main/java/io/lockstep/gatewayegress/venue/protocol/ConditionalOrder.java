@@ -40,6 +40,8 @@ public record ConditionalOrder(VenueOrder stop, List<Long> triggeredIds) {
                 order.venueOrderId(),
                 order.status(),
                 order.origin(),
-                triggeredIds.size() == 1 ? order.filledQuantity() : "");
+                triggeredIds.size() == 1 ? order.filledQuantity() : "",
+                null,
+                order.traded());
     }
 }

@@ -13,6 +13,7 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -246,14 +247,16 @@ public final class FlatJson {
         };
     }
 
-    /** A copy of the fields below a prefix, in which one has another value. */
-    public FlatJson with(String prefix, String name, String value) throws IOException {
+    /** A copy of the fields below a prefix, in which some have other values. */
+    public FlatJson with(String prefix, Map<String, String> values) throws IOException {
         final StringWriter text = new StringWriter();
         try (JsonGenerator copy = JSON.createGenerator(text)) {
             copy.writeStartObject();
-            copy.writeStringField(prefix + name, value);
+            for (final Map.Entry<String, String> field : values.entrySet()) {
+                copy.writeStringField(prefix + field.getKey(), field.getValue());
+            }
             for (final String path : paths()) {
-                if (path.startsWith(prefix) && !path.equals(prefix + name)) {
+                if (path.startsWith(prefix) && !values.containsKey(path.substring(prefix.length()))) {
                     copy.writeStringField(path, optional(path));
                 }
             }
