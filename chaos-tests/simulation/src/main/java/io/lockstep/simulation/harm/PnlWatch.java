@@ -42,6 +42,10 @@ public final class PnlWatch {
     private final VenueFills fills;
     private final Markets markets;
     private final Map<Owner, Long> cashUnits = new HashMap<>();
+
+    /** By shard, the time of the newest outside trade that has been booked. */
+    private final Map<Integer, Long> outsideTradeNs = new HashMap<>();
+
     private Map<Owner, Figures> before = Map.of();
     private Map<Owner, Figures> after = Map.of();
     private boolean isPayment;
@@ -160,6 +164,9 @@ public final class PnlWatch {
     /** A strategy's purchase, and its entry in a derivative, belong to that strategy. Exits and spot sales can also take what it does not own. */
     private void checkOwner(FillAppliedDecoder fill, Step step) {
         final SyntheticOrder order = Evidence.filledOrder(step).orElse(null);
+        if (fill.orderId() == 0) {
+            outsideTradeNs.merge(fill.shardId(), fills.of(fill).timeNs(), Math::max);
+        }
         if (!step.isChecked()
                 || order == null
                 || order.role() != OrderRole.ENTRY
@@ -168,7 +175,11 @@ public final class PnlWatch {
             return;
         }
         final long units = fills.of(fill).units();
-        if (Math.abs(order.side().sign() * change(Owner.of(order)) - units) > units / 500) {
+        // An outside trade that came later, but was reported first, has taken from this fill (rule 1).
+        final long takenUnits = fills.of(fill).timeNs() < outsideTradeNs.getOrDefault(fill.shardId(), 0L)
+                ? Math.max(0, order.side().sign() * change(new Owner(fill.shardId(), SyntheticOrder.NO_STRATEGY)))
+                : 0;
+        if (Math.abs(order.side().sign() * change(Owner.of(order)) + takenUnits - units) > units / 500) {
             observer.onViolation(
                     Checker.ACCOUNTED,
                     Owner.of(order) + " has changed by " + change(Owner.of(order)) + " units after its fill of "
