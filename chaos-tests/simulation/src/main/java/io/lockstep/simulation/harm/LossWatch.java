@@ -121,6 +121,7 @@ final class LossWatch {
         final boolean hasTripped = step.output(
                         new TradingStateChangedDecoder(),
                         each -> each.cause() == cause
+                                && each.state() == io.lockstep.codecs.outbox.TradingState.HALTED
                                 && each.scopeKind().name().equals(scope.kind().name())
                                 && each.scopeId() == scope.id())
                 .isPresent();

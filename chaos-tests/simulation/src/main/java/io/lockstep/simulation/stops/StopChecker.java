@@ -368,7 +368,7 @@ public final class StopChecker {
                 .filter(each -> each.sum(
                                 each.exitSide(),
                                 order -> order.role == Role.BACKSTOP
-                                        && (order.awaitsVenue() || atVenue.contains(order.id)),
+                                        && ((order.awaitsVenue() && !order.isCancelling) || atVenue.contains(order.id)),
                                 order -> order.liveLots)
                         > 0)
                 .toList();

@@ -42,6 +42,7 @@ public final class Basis {
             first.book().makeLeg().add(this);
             second.book().makeLeg().add(this);
             invalidateSums();
+            sample();
             onPrice();
         }
     }
@@ -95,13 +96,12 @@ public final class Basis {
         final long oldestNs = Math.min(leg(first).pricedNs(), leg(second).pricedNs());
         final long newestNs = Math.max(leg(first).pricedNs(), leg(second).pricedNs());
         if (!isKnown()) {
-            confirm(leg(first).startingTicks(leg(second)), leg(second).startingTicks(leg(first)));
-            sample();
+            begin(oldestNs >= sampledNs);
         } else if (oldestNs - sampledNs >= SAMPLE_INTERVAL_NS && newestNs - oldestNs <= LegPrice.SILENT_AFTER_NS) {
-            final long firstLow = Math.min(sampledFirstTicks, leg(first).ownTicks());
-            final long firstHigh = Math.max(sampledFirstTicks, leg(first).ownTicks());
-            final long secondLow = Math.min(sampledSecondTicks, leg(second).ownTicks());
-            final long secondHigh = Math.max(sampledSecondTicks, leg(second).ownTicks());
+            final long firstLow = Math.min(sampledFirstTicks, leg(first).latestTicks());
+            final long firstHigh = Math.max(sampledFirstTicks, leg(first).latestTicks());
+            final long secondLow = Math.min(sampledSecondTicks, leg(second).latestTicks());
+            final long secondHigh = Math.max(sampledSecondTicks, leg(second).latestTicks());
             if (ticksOf(second.book(), firstHigh) < secondLow) {
                 confirm(firstHigh, secondLow);
             } else if (ticksOf(first.book(), secondHigh) < firstLow) {
@@ -111,10 +111,22 @@ public final class Basis {
         }
     }
 
+    /** The last price of a feed that has failed would distort the estimate for every owner, so only an open position begins with one. */
+    private void begin(boolean hasLaggingLegReported) {
+        final boolean isOpen =
+                first.owners().includes(ownerId) && first.owners().units(ownerId) != 0;
+        if (isOpen
+                || leg(first).isConnectedTo(leg(second))
+                || (hasLaggingLegReported && leg(first).isAsFreshAs(leg(second)))) {
+            confirm(leg(first).startingTicks(leg(second)), leg(second).startingTicks(leg(first)));
+            sample();
+        }
+    }
+
     /** The closes of two candles are prices of the same moment, so they need no second sample. */
     void onClose() {
         if (leg(first).pricedNs() == leg(second).pricedNs()) {
-            confirm(leg(first).ownTicks(), leg(second).ownTicks());
+            confirm(leg(first).latestTicks(), leg(second).latestTicks());
             sample();
         }
     }
@@ -129,8 +141,8 @@ public final class Basis {
 
     private void sample() {
         sampledNs = Math.max(leg(first).pricedNs(), leg(second).pricedNs());
-        sampledFirstTicks = leg(first).ownTicks();
-        sampledSecondTicks = leg(second).ownTicks();
+        sampledFirstTicks = leg(first).latestTicks();
+        sampledSecondTicks = leg(second).latestTicks();
     }
 
     /** Its part of a snapshot, which is empty unless it is linked. */

@@ -10,8 +10,8 @@ public final class LegPrice {
     /** A leg is silent once its price is this much older than the leader's. */
     static final long SILENT_AFTER_NS = 5_000_000_000L;
 
-    /** The mid price replaces a mark price that is this much older. */
-    private static final long MARK_VALID_NS = 60_000_000_000L;
+    /** A quote is the latest price unless a mark price is this much newer. */
+    private static final long QUOTE_LEAD_NS = 2_000_000_000L;
 
     private final Book book;
     private Basis[] bases = new Basis[0];
@@ -66,34 +66,42 @@ public final class LegPrice {
         }
     }
 
-    private boolean usesMark() {
-        return book.markTicks() > 0 && quotedNs - book.markedNs() <= MARK_VALID_NS;
+    /** A mark price follows a jump a second after the quotes and the fills, so estimates and the basis use the mid price. */
+    private boolean isMarkLatest() {
+        return book.markTicks() > 0 && (book.twiceMidTicks() <= 0 || book.markedNs() - quotedNs > QUOTE_LEAD_NS);
     }
 
-    long ownTicks() {
-        return usesMark() ? book.markTicks() : book.twiceMidTicks() / 2;
+    long latestTicks() {
+        return isMarkLatest() ? book.markTicks() : book.twiceMidTicks() / 2;
     }
 
-    /**
-     * Its price for a new basis, which no second sample has confirmed. Where other bases already connect the two instruments, those apply.
-     * Otherwise it is the mid price, because a mark price follows a jump a second later.
-     */
+    /** Its price for a new basis, which no second sample has confirmed. Where other bases already connect the two instruments, those apply. */
     long startingTicks(LegPrice partner) {
-        if (leader() == partner.leader()) {
-            return ticksAtBasis();
-        }
-        return lacksQuotes() || book.twiceMidTicks() <= 0 ? ticks() : book.twiceMidTicks() / 2;
+        return isConnectedTo(partner) || isSilent(pricedNs(), leader()) ? ticksAtBasis() : latestTicks();
     }
 
-    /** The time of {@link #ownTicks}; 0 without a price. */
+    /** Whether known bases connect the two instruments. */
+    boolean isConnectedTo(LegPrice partner) {
+        return leader() == partner.leader();
+    }
+
+    /** Whether neither is silent beside the other. */
+    boolean isAsFreshAs(LegPrice partner) {
+        return !isSilent(pricedNs(), partner) && !partner.isSilent(partner.pricedNs(), this);
+    }
+
+    /** The time of {@link #latestTicks}; 0 without a price. */
     long pricedNs() {
-        return usesMark() ? book.markedNs() : book.twiceMidTicks() > 0 ? quotedNs : 0;
+        return isMarkLatest() ? book.markedNs() : book.twiceMidTicks() > 0 ? quotedNs : 0;
     }
 
-    /** Its own last price, or the estimate while it is silent; 0 before the first price. */
+    /** Its mark price, its mid price if the mark prices have stopped, or the estimate while it is silent; 0 before the first price. */
     public long ticks() {
         final LegPrice leader = leader();
-        return isSilent(pricedNs(), leader) ? ticksAt(leader) : ownTicks();
+        if (isSilent(pricedNs(), leader)) {
+            return ticksAt(leader);
+        }
+        return book.markTicks() > 0 && quotedNs - book.markedNs() <= SILENT_AFTER_NS ? book.markTicks() : latestTicks();
     }
 
     /** The price that matches the leader's even if it is not silent, so that a move which only one leg has reported moves both. */
@@ -150,12 +158,12 @@ public final class LegPrice {
 
     private long ticksAt(LegPrice leader) {
         final long ticks = convert(leader);
-        return ticks == 0 ? ownTicks() : ticks;
+        return ticks == 0 ? latestTicks() : ticks;
     }
 
     /** The leader's price in this book's ticks; 0 if no path leads to the leader. */
     private long convert(LegPrice leader) {
-        long ticks = leader == this ? ownTicks() : 0;
+        long ticks = leader == this ? latestTicks() : 0;
         isOnPath = true;
         for (int i = 0; i < bases.length && ticks == 0; i++) {
             if (bases[i].isKnown() && !bases[i].partnerOf(book).isOnPath) {
