@@ -155,7 +155,7 @@ final class LostMachinesTest {
         machines.destroy(1);
         machines.destroy(2);
         machines.lockstep(3, "shrink --others-are-off");
-        machines.sh(3, "wg-quick down secrets/wireguard/lockstep3.conf");
+        machines.sh(3, "wg-quick down lockstep3");
         supervisors.put(3, machines.start(3, "up"));
         machines.lockstep(3, "status --wait 4m");
         Await.until(

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Machines as network namespaces without a route to any other host. Two bridges connect them: the outer link, with documentation addresses
@@ -62,6 +63,7 @@ final class RentedMachines implements AutoCloseable {
         SHELL.require(List.of("ip", "netns", "add", name));
         namespaces.put(machine, name);
         Files.createDirectories(folder(machine));
+        Files.createDirectories(disk(machine).resolve("wireguard"));
         sh(machine, "ip link set lo up");
     }
 
@@ -105,7 +107,20 @@ final class RentedMachines implements AutoCloseable {
     }
 
     Installation installation(int machine) {
-        return new Installation(Installation.current().home(), List.of("ip", "netns", "exec", namespace(machine)));
+        return new Installation(Installation.current().home(), prefix(machine));
+    }
+
+    /** Each command has its own mounts, so the host's /etc/wireguard is unchanged. */
+    private List<String> prefix(int machine) {
+        return List.of(
+                "ip",
+                "netns",
+                "exec",
+                namespace(machine),
+                "sh",
+                "-c",
+                "mount --bind \"$0\" /etc/wireguard && exec \"$@\"",
+                disk(machine).resolve("wireguard").toString());
     }
 
     String lockstep(int machine, String words) throws IOException {
@@ -140,17 +155,10 @@ final class RentedMachines implements AutoCloseable {
     }
 
     private List<String> in(int machine, String script) {
-        return List.of(
-                "ip",
-                "netns",
-                "exec",
-                namespace(machine),
-                "env",
-                "-C",
-                folder(machine).toString(),
-                "sh",
-                "-ec",
-                script);
+        return Stream.concat(
+                        prefix(machine).stream(),
+                        Stream.of("env", "-C", folder(machine).toString(), "sh", "-ec", script))
+                .toList();
     }
 
     private Process spawn(String log, List<String> command) throws IOException {

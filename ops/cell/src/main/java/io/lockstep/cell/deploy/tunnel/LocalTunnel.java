@@ -70,10 +70,26 @@ public record LocalTunnel(TunnelFiles files, int machine) {
         if (usesSystemd) {
             install(SYSTEM_DIRECTORY, isRunning(), SHELL);
         } else if (!isRunning()) {
-            require(SHELL, "wg-quick", "up", files.file(machine).toString());
+            startFromCopy(SYSTEM_DIRECTORY, SHELL);
         }
         lines.accept(
                 "this is machine " + machine + ", at " + TunnelFiles.address(machine) + " in the WireGuard tunnel");
+    }
+
+    /** Ubuntu's AppArmor profile lets wg-quick read only the system's directory. */
+    void startFromCopy(Path directory, Shell shell) throws IOException {
+        final Path source = files.file(machine);
+        final String target = directory.resolve(source.getFileName()).toString();
+        require(shell, asRoot("install", "-D", "-m", "600", source.toString(), target));
+        require(shell, List.of("wg-quick", "up", target));
+    }
+
+    private static List<String> asRoot(String... command) {
+        final List<String> words = new ArrayList<>(List.of(command));
+        if (!"root".equals(System.getProperty("user.name"))) {
+            words.addFirst("sudo");
+        }
+        return words;
     }
 
     public boolean isRunning() {
@@ -84,7 +100,7 @@ public record LocalTunnel(TunnelFiles files, int machine) {
         SHELL.require(
                 usesSystemd
                         ? List.of("systemctl", "disable", "--now", unit(machine))
-                        : List.of("wg-quick", "down", files.file(machine).toString()));
+                        : List.of("wg-quick", "down", TunnelFiles.interfaceName(machine)));
     }
 
     /** Makes a tunnel that already runs use corrected addresses. */
@@ -93,14 +109,12 @@ public record LocalTunnel(TunnelFiles files, int machine) {
         if (running.isEmpty()) {
             return;
         }
-        final List<String> command =
-                new ArrayList<>("root".equals(System.getProperty("user.name")) ? List.of() : List.of("sudo"));
-        command.addAll(List.of("wg", "set", TunnelFiles.interfaceName(running.getAsInt())));
+        final List<String> command = asRoot("wg", "set", TunnelFiles.interfaceName(running.getAsInt()));
         Pattern.compile("PublicKey = (\\S+)[^\\[]*Endpoint = (\\S+)")
                 .matcher(Files.readString(files.file(running.getAsInt())))
                 .results()
                 .forEach(peer -> command.addAll(List.of("peer", peer.group(1), "endpoint", peer.group(2))));
-        require(SHELL, command.toArray(String[]::new));
+        require(SHELL, command);
     }
 
     private static int find(TunnelFiles files, int count, @Nullable Integer chosen) throws IOException {
@@ -159,15 +173,15 @@ public record LocalTunnel(TunnelFiles files, int machine) {
                             + " yourself");
         }
         DurableFiles.replacePrivate(target, text.getBytes(StandardCharsets.UTF_8));
-        require(shell, "systemctl", "enable", unit(machine));
+        require(shell, List.of("systemctl", "enable", unit(machine)));
         if (!isRunning) {
-            require(shell, "systemctl", "restart", unit(machine));
+            require(shell, List.of("systemctl", "restart", unit(machine)));
         }
     }
 
-    private static void require(Shell shell, String... command) throws IOException {
+    private static void require(Shell shell, List<String> command) throws IOException {
         try {
-            shell.require(List.of(command));
+            shell.require(command);
         } catch (IOException e) {
             throw new IOException(
                     "cannot start the tunnel, which needs wireguard-tools, iptables and sudo: " + e.getMessage(), e);

@@ -52,6 +52,21 @@ final class TunnelTest {
     }
 
     @Test
+    void shouldStartFromAPrivateCopyInTheSystemDirectory() throws IOException {
+        final TunnelFiles files = new TunnelFiles(directory);
+        files.create(HOSTS);
+        final List<String> commands = new ArrayList<>();
+        final Path copy = directory.resolve("etc/lockstep2.conf");
+
+        new LocalTunnel(files, 2).startFromCopy(directory.resolve("etc"), command -> {
+            commands.add(String.join(" ", command).replaceFirst("^sudo ", ""));
+            return new Shell.Result(0, "");
+        });
+
+        assertThat(commands).containsExactly("install -D -m 600 " + files.file(2) + " " + copy, "wg-quick up " + copy);
+    }
+
+    @Test
     void shouldInstallAServiceButNoAddedCommand() throws IOException {
         final TunnelFiles files = new TunnelFiles(directory);
         files.create(HOSTS);
