@@ -102,7 +102,7 @@ class LeverageTest {
 
             cell.exchange.trade(0, BigDecimal.ONE);
 
-            cell.await(20, "the position's mode", () -> cell.shard(0).marginMode() == MarginMode.CROSS);
+            cell.await(2, "the position's mode", () -> cell.shard(0).marginMode() == MarginMode.CROSS);
         }
     }
 

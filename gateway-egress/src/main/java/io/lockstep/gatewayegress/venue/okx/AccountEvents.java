@@ -23,6 +23,7 @@ final class AccountEvents {
     private final Listener listener;
     private final Anomalies anomalies;
     private final FieldWatch fields;
+    private final MarginModes modes;
     private final Map<Integer, VenueShard> shards = new HashMap<>();
 
     /** The last fill told of each order: the venue repeats it when the order changes otherwise. */
@@ -35,7 +36,8 @@ final class AccountEvents {
         }
     };
 
-    AccountEvents(int cell, Listener listener, Anomalies anomalies, FieldWatch fields) {
+    AccountEvents(int cell, Listener listener, Anomalies anomalies, FieldWatch fields, MarginModes modes) {
+        this.modes = modes;
         this.cell = cell;
         this.listener = listener;
         this.anomalies = anomalies;
@@ -119,6 +121,7 @@ final class AccountEvents {
         final long timeNs = json.timeNs(json.path(p, "uTime"));
         final boolean isNew = trade != null && isNew(trade);
         if (trade != null && isNew) {
+            modes.onFill(shard.symbol(), json.optional(p + "tdMode"));
             listener.onTrade(shard, trade);
         }
         final boolean isEnded = order.status() != VenueOrder.Status.OPEN;

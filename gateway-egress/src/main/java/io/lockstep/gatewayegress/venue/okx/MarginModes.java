@@ -44,7 +44,7 @@ final class MarginModes {
             final String mode = json.optional(p + "mgnMode");
             final Optional<VenuePosition> position =
                     skipping.read(Kind.POSITION, json.find(p + "instId"), () -> OkxHoldings.position(json, p));
-            if (position.isEmpty() || !(mode.equals(name(true)) || mode.equals(name(false)))) {
+            if (position.isEmpty() || !isMode(mode)) {
                 final String symbol =
                         AssetNames.isSymbol(json.optional(p + "instId")) ? json.optional(p + "instId") : "";
                 positions.stream()
@@ -56,8 +56,18 @@ final class MarginModes {
             }
             return position;
         });
+        hasReadPositions = true;
         replacePositions(open);
         return all;
+    }
+
+    /** A fill may open a position whose exits cannot wait for the next list of positions. */
+    void onFill(String symbol, String mode) {
+        if (isMode(mode) && !positions.contains(new Held(symbol, mode))) {
+            final Set<Held> open = new HashSet<>(positions);
+            open.add(new Held(symbol, mode));
+            replacePositions(open);
+        }
     }
 
     private void replacePositions(Set<Held> open) {
@@ -65,7 +75,6 @@ final class MarginModes {
         Stream.concat(positions.stream(), open.stream())
                 .forEach(each -> before.put(each.symbol, isIsolated(each.symbol)));
         positions = open;
-        hasReadPositions = true;
         before.forEach((symbol, wasIsolated) -> {
             if (wasIsolated != isIsolated(symbol)) {
                 onChange.accept(symbol);
@@ -86,6 +95,10 @@ final class MarginModes {
     boolean isIsolated(String symbol) {
         final boolean selected = isolated.contains(symbol);
         return selected ^ (hasPosition(symbol, !selected) && !hasPosition(symbol, selected));
+    }
+
+    private static boolean isMode(String text) {
+        return text.equals(name(true)) || text.equals(name(false));
     }
 
     static String name(boolean isIsolated) {

@@ -55,11 +55,12 @@ public final class OkxSession extends ProtocolSession {
         this.dialect = dialect;
         cell = settings.cell();
         requests = new OkxRequests(pending, this::onTooMany);
-        events = new AccountEvents(cell, listener, anomalies, fields);
+        final MarginModes modes = new MarginModes(listener::onMarginChanged);
+        events = new AccountEvents(cell, listener, anomalies, fields, modes);
         final RestHeaders headers = new RestHeaders(key, clock, settings.isTestnet());
         tag = "L" + cell + dialect.name();
         rest = new OkxRest(this, headers, requests, fields, wire);
-        queries = new OkxQueries(dialect, rest, new MarginModes(listener::onMarginChanged));
+        queries = new OkxQueries(dialect, rest, modes);
         stops = new OkxStops(rest, requests, cell);
         this.listener = listener;
         codes = new InstrumentCodes(dialect, rest);
