@@ -216,9 +216,12 @@ final class LossWatch {
                 - lots;
         final long restLots = lots - Math.clamp(-partnerLots, Math.min(0, lots), Math.max(0, lots));
         final long valueUnits = market.valueOfUnits(ticks, evidence.pnl().units(owner));
-        // If no leg has quotes, the cell may still know the true price from a mark price.
-        final long unseenTicks = Protection.hasStalePrices(
-                        latest.get().shard(state), state.clock().nowNs())
+        // A leg with a feed may have its own true price, because a coarse tick lets two markets drift apart. If no leg
+        // has
+        // quotes, the cell may still know that price from a mark price.
+        final long unseenTicks = !evidence.world().market().isSilent(owner.shardId())
+                        || Protection.hasStalePrices(
+                                latest.get().shard(state), state.clock().nowNs())
                 ? evidence.ticks(owner) - ticks
                 : 0;
         return sum.plus(valueUnits - valueUnits / BASIS_DIVISOR, valueUnits + valueUnits / BASIS_DIVISOR)
