@@ -48,6 +48,9 @@ final class TurnoverWatch {
     /** The engine's orders since the last fill or cause. */
     private final Map<Owner, Set<Long>> idleOrders = new HashMap<>();
 
+    /** By order, the price of its last attempt. */
+    private final Map<Long, Long> placedTicks = new HashMap<>();
+
     TurnoverWatch(Evidence evidence, Causes causes, Disturbances disturbances) {
         this.evidence = evidence;
         this.causes = causes;
@@ -138,8 +141,13 @@ final class TurnoverWatch {
                 }
             }
         }
-        step.onOutputs(
-                new PlaceOrderDecoder(), place -> checkOrder(state.orders().find(place.orderId()), step));
+        step.onOutputs(new PlaceOrderDecoder(), place -> {
+            final Long earlierTicks = placedTicks.put(place.orderId(), place.priceTicks());
+            final boolean followsMarket = earlierTicks != null && earlierTicks != place.priceTicks();
+            if (!followsMarket) {
+                checkOrder(state.orders().find(place.orderId()), step);
+            }
+        });
     }
 
     private void count(Owner owner, SyntheticOrder order, VenueFills.Fill fill, EngineState state) {
