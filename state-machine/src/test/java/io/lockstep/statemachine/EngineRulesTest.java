@@ -153,7 +153,7 @@ final class EngineRulesTest {
 
         assertThat(CLASSES.stream().flatMap(type -> type.getMethodCallsFromSelf().stream()))
                 .filteredOn(call -> checks.contains(call.getTargetOwner().getSimpleName() + "." + call.getName()))
-                .hasSize(22);
+                .hasSize(23);
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.Programs;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.hedge.HedgedPosition;
+import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
@@ -189,10 +190,10 @@ final class StopWatch {
         final Key key = new Key(owner, Long.signum(evidence.lots(owner)));
         final Long ticks = nearestTicks.get(key);
         final HedgedPosition hedge = owner.hedge(state);
+        final Book book = owner.shard(state).book();
         return otherExits.contains(owner)
                 || (hedge != null && hedge.isNearLiquidation())
-                || (ticks != null
-                        && isPassed(key, ticks, owner.shard(state).book().bidTicks(), -1));
+                || (ticks != null && isPassed(key, ticks, key.side > 0 ? book.bidTicks() : book.askTicks(), -1));
     }
 
     void review(EngineState state) {

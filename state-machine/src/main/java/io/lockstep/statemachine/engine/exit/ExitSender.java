@@ -223,7 +223,7 @@ final class ExitSender {
         final boolean mayRecover = exit.terms().type().isTriggered()
                 && exit.filledLots() == 0
                 && reason == RejectReason.NOTIONAL_BELOW_MINIMUM;
-        if (exit.ownerId() == Owner.ANY && ends.apply()) {
+        if (exit.ownerId() == Owner.ANY && ends.apply() && !Remainders.awaitsAnotherClose(exit)) {
             worker.cancel(exit, reason); // it would later take from the position of any owner
         } else if (exit.strategyId() == Owner.OPERATOR || exit.shard().owners().isExit(exit) || mayGrow || mayRecover) {
             pause(exit, reason, SECOND_NS);

@@ -7,6 +7,7 @@ import io.lockstep.statemachine.engine.order.OrderWorker;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.portfolio.OrderSizes;
+import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.time.Timers;
 
 /** Rule 8: an owner's due stops and closes that are each below the venue's minimum are sent as one order. */
@@ -39,6 +40,20 @@ final class Remainders {
             }
         }
         return true;
+    }
+
+    /** Whether another close of the whole shard is still working, whose rest this one can join. */
+    static boolean awaitsAnotherClose(SyntheticOrder close) {
+        final Shard shard = close.shard();
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            if (order.ownerId() == Owner.ANY
+                    && order.role() == OrderRole.CLOSE
+                    && order != close
+                    && OrderSizes.isTradable(shard, order.side().sign() * order.leavesLots())) {
+                return shard.owners().completeExits();
+            }
+        }
+        return false;
     }
 
     /** A stop never becomes part of a close, which raises no alert. */
