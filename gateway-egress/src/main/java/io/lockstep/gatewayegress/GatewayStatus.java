@@ -19,8 +19,6 @@ public record GatewayStatus(
         long fills,
         WireJournal wireJournal,
         List<Account> accounts) {
-    /** An account's warning that contains this is critical. */
-    public static final String NO_STOP = "a position may have no stop";
 
     static final GatewayStatus STARTING = new GatewayStatus(false, 0, 0, 0, new WireJournal(0, 0), List.of());
 

@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Tests regularly whether the venue accepts an account's requests. An open connection does not show that. */
 public final class AccountWatch {
+    /** An account's warning that contains this is critical. */
+    public static final String NO_STOP = "a position may have no stop";
+
     private static final long PROBE_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long RIGHTS_RETRY_NS = TimeUnit.MINUTES.toNanos(10);

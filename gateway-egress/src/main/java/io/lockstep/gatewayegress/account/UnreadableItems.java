@@ -1,6 +1,5 @@
 package io.lockstep.gatewayegress.account;
 
-import io.lockstep.gatewayegress.GatewayStatus;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.DamagedFill;
@@ -239,7 +238,7 @@ final class UnreadableItems implements Skipping.Listener {
                         lastSkips.keySet().stream().filter(item -> item.kind() != Kind.PAST_ORDER && isCurrent(item)))
                 .distinct()
                 .map(this::describe)
-                .sorted(Comparator.comparing((String text) -> !text.contains(GatewayStatus.NO_STOP))
+                .sorted(Comparator.comparing((String text) -> !text.contains(AccountWatch.NO_STOP))
                         .thenComparing(Comparator.naturalOrder()));
         return Stream.concat(misnamed.values().stream().map(UnreadableItems::describe), items)
                 .limit(MAX_WARNINGS);
@@ -248,7 +247,7 @@ final class UnreadableItems implements Skipping.Listener {
     private static String describe(AttemptId misnamed) {
         return "entries are stopped on shards [" + misnamed.shardId() + "], because the venue reported a fill of order "
                 + misnamed.orderId()
-                + " with a wrong client order id. It is booked as an outside trade, so " + GatewayStatus.NO_STOP
+                + " with a wrong client order id. It is booked as an outside trade, so " + AccountWatch.NO_STOP
                 + ": close that position or set a stop, and restart the gateway";
     }
 
@@ -266,7 +265,7 @@ final class UnreadableItems implements Skipping.Listener {
                     case FILL ->
                         booked.contains(item.symbol())
                                 ? ". It is booked, so stops cover it. An unreadable fee counts as 0, and an unreadable price as the order's average"
-                                : ". It is not booked yet, so " + GatewayStatus.NO_STOP
+                                : ". It is not booked yet, so " + AccountWatch.NO_STOP
                                         + ": compare the position with the exchange's, and close the difference there or set a stop there";
                     case INSTRUMENT -> ". Exits may fail too: check the position and its backstop at the exchange";
                     default -> "";

@@ -10,7 +10,6 @@ import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.codecs.outbox.TimeInForce;
 import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
-import io.lockstep.gatewayegress.GatewayStatus;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.ResolveRequest;
@@ -568,7 +567,7 @@ final class UnreadableItemsTest {
     }
 
     private boolean warnsOfNoStop() {
-        return rig.watch.warnings().stream().anyMatch(each -> each.contains(GatewayStatus.NO_STOP));
+        return rig.watch.warnings().stream().anyMatch(each -> each.contains(AccountWatch.NO_STOP));
     }
 
     private void restartAndTakeOver(AttemptId order) {

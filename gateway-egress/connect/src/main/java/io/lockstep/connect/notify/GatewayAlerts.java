@@ -4,6 +4,7 @@ import io.lockstep.events.alerts.Alert;
 import io.lockstep.events.alerts.Severity;
 import io.lockstep.events.alerts.Topic;
 import io.lockstep.gatewayegress.GatewayStatus;
+import io.lockstep.gatewayegress.account.AccountWatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ final class GatewayAlerts {
                 .forEach(warning -> alerts.add(new Alert(
                         Topic.ACCOUNT,
                         account.id() + "/" + warning,
-                        warning.contains(GatewayStatus.NO_STOP) ? Severity.CRITICAL : Severity.WARNING,
+                        warning.contains(AccountWatch.NO_STOP) ? Severity.CRITICAL : Severity.WARNING,
                         scopes,
                         "Account " + account.id() + ": " + warning,
                         "See \"Account health\" in ops/docs/trading/connect-account.md.")));

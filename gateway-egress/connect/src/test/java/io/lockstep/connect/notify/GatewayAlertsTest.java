@@ -3,6 +3,7 @@ package io.lockstep.connect.notify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.gatewayegress.GatewayStatus;
+import io.lockstep.gatewayegress.account.AccountWatch;
 import io.lockstep.process.status.StatusJson;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,7 @@ final class GatewayAlertsTest {
 
     @Test
     void shouldBeCriticalIfAPositionMayHaveNoStop() {
-        assertThat(after("'epoch':1,'warnings':['a fill is not booked, so " + GatewayStatus.NO_STOP + "']"))
+        assertThat(after("'epoch':1,'warnings':['a fill is not booked, so " + AccountWatch.NO_STOP + "']"))
                 .containsExactly("ACCOUNT CRITICAL");
     }
 
