@@ -1,6 +1,7 @@
 package io.lockstep.clusternode;
 
 import io.aeron.AeronCounters;
+import io.aeron.cluster.service.Cluster;
 import io.lockstep.clusternode.access.Attachments;
 import io.lockstep.clusternode.access.CodeStore;
 import io.lockstep.clusternode.maintenance.Maintenance;
@@ -10,6 +11,7 @@ import io.lockstep.clusternode.maintenance.Snapshots;
 import io.lockstep.clusternode.monitoring.EngineWatchdog;
 import io.lockstep.clusternode.monitoring.MemberMetrics;
 import io.lockstep.clusternode.monitoring.NodeCounters;
+import io.lockstep.clusternode.peers.LeaderClockWatch;
 import io.lockstep.clusternode.peers.LogGapDetector;
 import io.lockstep.clusternode.repair.Scrubber;
 import io.lockstep.clusternode.repair.SegmentSource;
@@ -25,6 +27,7 @@ import io.lockstep.process.log.DeployedBots;
 import io.lockstep.process.log.DurableLog;
 import io.lockstep.process.log.LogReaders;
 import io.lockstep.process.log.MemberFiles;
+import io.lockstep.process.redundancy.Takeover;
 import io.lockstep.process.status.MemberStatus;
 import io.lockstep.process.status.StatusJson;
 import io.lockstep.process.status.StatusServer;
@@ -61,6 +64,7 @@ public final class Member implements AutoCloseable {
     private final Maintenance upkeep;
     private final Scrubber scrubber;
     private final LogGapDetector leftBehind;
+    private final LeaderClockWatch clockWatch;
     private final StatusServer statusServer;
 
     public Member(NodeConfig config) throws IOException {
@@ -119,7 +123,9 @@ public final class Member implements AutoCloseable {
                 this::status,
                 health::isHealthy);
         statusServer.watch(free);
+        statusServer.show(Takeover.ROUTE, _ -> StatusJson.write(node.peers().takeover(free.bytes())));
         addRoutes();
+        clockWatch = new LeaderClockWatch(config, () -> state.role() == Cluster.Role.LEADER, stopped::countDown);
         LOG.info("member {} runs, status at http://{}:{}/status", config.id(), config.httpHost(), statusServer.port());
     }
 
@@ -232,6 +238,6 @@ public final class Member implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(statusServer, leftBehind, health, scrubber, upkeep, reporter, node);
+        CloseHelper.quietCloseAll(clockWatch, statusServer, leftBehind, health, scrubber, upkeep, reporter, node);
     }
 }

@@ -33,6 +33,7 @@ import io.lockstep.process.log.ClusterLink;
 import io.lockstep.process.log.LogWriter;
 import io.lockstep.process.log.LoopDriver;
 import io.lockstep.process.net.Mailbox;
+import io.lockstep.process.redundancy.Takeover;
 import io.lockstep.process.status.ProcessInfo;
 import io.lockstep.process.status.StatusJson;
 import io.lockstep.process.status.StatusSampler;
@@ -43,6 +44,8 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -76,14 +79,22 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
                     election.isElected(),
                     outbox.epoch(),
                     gateway.isTrading(),
-                    gateway.inDoubt(),
+                    outbox.epoch() == 0 ? 0 : gateway.inDoubt(),
                     gate.isClosed(),
                     gate.killFiles().isAccountStopped(),
                     gate.killFiles().existing(),
                     gateway.venueFigures(nowNs),
-                    watch.problem(),
+                    problem(nowNs),
                     watch.warnings(),
                     watch.survey());
+        }
+
+        /** Missed deadlines are not reported to the engine, which must keep retrying its exits. */
+        private String problem(long nowNs) {
+            final String ofVenue = watch.problem();
+            return ofVenue.isEmpty() && outbox.epoch() != 0
+                    ? gate.missedDeadlines().problem(nowNs)
+                    : ofVenue;
         }
 
         void onTimer(long nowNs, boolean isConnected) {
@@ -158,6 +169,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
                 () -> writer.isConnected());
         statusServer.watch(free);
         statusServer.warnOf(this::findings);
+        statusServer.show(Takeover.ROUTE, _ -> StatusJson.write(takeover(config.dataDir())));
         statusServer.show(VenueExposure.ROUTE, _ -> exposure());
         GatewayAnnouncement.writeStatusAddress(runtime.path(), config.httpHost(), statusServer.port());
         statusServer.livesWhile(pulse::isFelt);
@@ -235,6 +247,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
             openAdded(nowNs);
             for (Account account : accounts) {
                 account.watch().poll(nowNs);
+                account.watch().standbyKey().poll(nowNs);
             }
         }
         sampler.poll(nowNs);
@@ -244,6 +257,25 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
     @Override
     public IdleStrategy idle() {
         return driver.idle();
+    }
+
+    private Takeover takeover(Path dataDir) {
+        final List<Takeover.Fault> faults = new ArrayList<>();
+        if (disk.isNearlyFull()) {
+            faults.add(new Takeover.Fault(
+                    "has a nearly full disk, so it can send only exits",
+                    "Free space on the disk of " + dataDir.toAbsolutePath() + "."));
+        }
+        for (final Account account : accounts) {
+            if (account.watch().standbyKey().isUnusable()) {
+                faults.add(
+                        new Takeover.Fault(
+                                "has an API key that may not trade account "
+                                        + account.outbox().accountId(),
+                                "Run lockstep account check on its machine, and correct the key's permissions and IP addresses at the exchange."));
+            }
+        }
+        return new Takeover(faults, List.of());
     }
 
     private String findings() {

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -106,6 +107,17 @@ public record Comparison(Profile own, Principals principals, Map<Integer, Profil
             }
         });
         return found;
+    }
+
+    /** Whether a majority of members accept a secret that this one lacks. A process with that secret could not connect to it. */
+    boolean lacksSecret() {
+        return peers.values().stream()
+                .flatMap(peer -> peer.secrets().stream().distinct())
+                .filter(secret -> !own.secrets().contains(secret))
+                .collect(Collectors.groupingBy(secret -> secret, Collectors.counting()))
+                .values()
+                .stream()
+                .anyMatch(count -> count >= majority());
     }
 
     /** The most likely reason why this member has not joined the cluster. */

@@ -1,5 +1,6 @@
 package io.lockstep.clusternode.peers;
 
+import io.lockstep.clusternode.Node;
 import io.lockstep.clusternode.NodeConfig;
 import io.lockstep.clusternode.NodeState;
 import io.lockstep.clusternode.access.PrincipalsFile;
@@ -13,6 +14,7 @@ import io.lockstep.process.ErrorLines;
 import io.lockstep.process.Transition;
 import io.lockstep.process.log.CellPin;
 import io.lockstep.process.log.DifferentCellException;
+import io.lockstep.process.redundancy.Takeover;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
@@ -20,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -30,6 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,6 +46,9 @@ public final class PeerMonitor implements AutoCloseable {
     private static final long JOINING_WARNING_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long PEER_POLL_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long ALL_MEMBERS = -1;
+
+    /** What an election needs, and as much again for the log that follows it. */
+    private static final long MIN_FREE_BYTES = 2 * Node.LEAST_SPACE;
 
     private final NodeConfig config;
     private final NodeState state;
@@ -61,6 +68,8 @@ public final class PeerMonitor implements AutoCloseable {
     private volatile long latestSnapshot;
     private volatile LongSupplier ownSnapshot = () -> 0;
     private volatile List<String> differences = List.of();
+    private volatile List<Integer> missedChecks = List.of();
+    private volatile boolean lacksSecret;
     private long joiningWarningNs = System.nanoTime() + FIRST_JOINING_WARNING_NS;
 
     /** @throws IOException if the member must not start */
@@ -236,9 +245,37 @@ public final class PeerMonitor implements AutoCloseable {
         final String refusal = comparison.refusal(isJoined).orElse(null);
         if (refusal == null) {
             warn(comparison, isJoined);
+            lacksSecret = comparison.lacksSecret();
+            countMissedChecks(comparison);
             recordMembersSeen(comparison);
         }
         return refusal;
+    }
+
+    private void countMissedChecks(Comparison comparison) {
+        final List<Integer> before = missedChecks;
+        missedChecks = IntStream.range(0, config.members().count())
+                .mapToObj(id -> id == config.id() || comparison.peers().containsKey(id)
+                        ? 0
+                        : before.isEmpty() ? 1 : before.get(id) + 1)
+                .toList();
+    }
+
+    /** What would keep this member from taking part in an election, or from leading. */
+    public Takeover takeover(long freeBytes) {
+        final List<Takeover.Fault> faults = new ArrayList<>();
+        if (freeBytes < MIN_FREE_BYTES) {
+            faults.add(new Takeover.Fault(
+                    "has " + (freeBytes >> 20) + " MB of free disk space, but needs " + (MIN_FREE_BYTES >> 20)
+                            + " MB to survive an election",
+                    "Free space on the disk of " + data.path().toAbsolutePath() + "."));
+        }
+        if (lacksSecret) {
+            faults.add(new Takeover.Fault(
+                    "lacks a secret that the other members accept",
+                    "Copy the principals file from another member's machine; the member reloads it within a second."));
+        }
+        return new Takeover(faults, missedChecks);
     }
 
     private void warn(Comparison comparison, boolean isJoined) {

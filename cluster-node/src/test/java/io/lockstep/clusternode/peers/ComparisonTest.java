@@ -83,6 +83,18 @@ final class ComparisonTest {
     }
 
     @Test
+    void shouldLackASecretOnlyIfAMajorityHasIt() throws IOException {
+        final Profile own = running(0, CELL);
+        final Profile unchanged = running(1, CELL);
+        SecretRotation.addSecret(directory.resolve("principals"), "operator");
+
+        assertThat(new Comparison(own, principals(), Map.of(1, unchanged, 2, running(2, CELL))).lacksSecret())
+                .isFalse();
+        assertThat(new Comparison(own, principals(), Map.of(1, running(1, CELL), 2, running(2, CELL))).lacksSecret())
+                .isTrue();
+    }
+
+    @Test
     void shouldTakeTheLatestSnapshotOnlyFromItsOwnCell() throws IOException {
         final Map<Integer, Profile> peers = Map.of(1, running(1, CELL), 2, running(2, 8));
         assertThat(new Comparison(running(0, CELL), principals(), peers).latestSnapshot())

@@ -28,6 +28,7 @@ public final class AccountWatch {
     private final AccountSurvey survey;
     private final OutsideTrades outsideTrades;
     private final MissedFills missedFills;
+    private final StandbyKeyCheck standbyKey;
     private AccountReview.@Nullable Rights rights;
     private String failure = "";
     private int failures;
@@ -52,6 +53,7 @@ public final class AccountWatch {
         this.refusals = refusals;
         this.survey = survey;
         this.outsideTrades = outsideTrades;
+        standbyKey = new StandbyKeyCheck(gateway, session);
     }
 
     public void poll(long newNowNs) {
@@ -145,6 +147,10 @@ public final class AccountWatch {
                         outsideTrades.warnings(nowNs))
                 .flatMap(each -> each)
                 .toList();
+    }
+
+    public StandbyKeyCheck standbyKey() {
+        return standbyKey;
     }
 
     public AccountSurvey survey() {

@@ -49,6 +49,7 @@ public final class AssetRiskGate {
     private final Map<Integer, Long> positionLots = new HashMap<>();
     private final AvailableFunds funds = new AvailableFunds();
     private final BudgetGate budget = new BudgetGate();
+    private final MissedDeadlines missedDeadlines = new MissedDeadlines();
     private long balancesKnownNs;
     private @Nullable String tripped;
     private @Nullable String lastShortfall;
@@ -69,6 +70,10 @@ public final class AssetRiskGate {
         this.limits = limits;
     }
 
+    public MissedDeadlines missedDeadlines() {
+        return missedDeadlines;
+    }
+
     /** @return why the order must not leave; null where it may */
     public @Nullable Refusal refusal(long nowNs, PlaceRequest request, VenueShard shard) {
         final boolean closes = onlyCloses(request, shard);
@@ -87,6 +92,7 @@ public final class AssetRiskGate {
         if (killed != null) {
             return new Refusal(NotSentCause.KILL_FILE, killed);
         }
+        missedDeadlines.onOrder(nowNs, nowNs > request.deadlineNs() || FutureAttempts.includes(nowNs, request));
         if (nowNs > request.deadlineNs()) {
             return Refusal.of(NotSentCause.DEADLINE_PASSED);
         }

@@ -32,7 +32,7 @@ public final class GatewayDisk {
     }
 
     /** At the last look. */
-    boolean isNearlyFull() {
+    public boolean isNearlyFull() {
         return little.isBelow();
     }
 }

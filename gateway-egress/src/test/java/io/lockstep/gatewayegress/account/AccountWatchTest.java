@@ -90,6 +90,27 @@ final class AccountWatchTest {
     }
 
     @ParameterizedTest
+    @EnumSource(names = {"BINANCE_USDM", "OKX_SWAP", "BYBIT_LINEAR"})
+    void shouldFindAStandbysKeyThatMayNotTrade(Venue market) throws IOException {
+        try (PaperRig rig = new PaperRig(directory, market, 1, "restrictions.key-may-trade=false")) {
+            rig.await(20, rig.watch.standbyKey()::isUnusable);
+
+            assertThat(rig.gateway.isConnected()).isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"BINANCE_USDM", "OKX_SWAP", "BYBIT_LINEAR"})
+    void shouldAcceptAStandbysKeyThatMayTrade(Venue market) throws IOException {
+        try (PaperRig rig = new PaperRig(directory, market, 1)) {
+            rig.run(20);
+
+            assertThat(rig.gateway.isConnected()).isTrue();
+            assertThat(rig.watch.standbyKey().isUnusable()).isFalse();
+        }
+    }
+
+    @ParameterizedTest
     @EnumSource(names = {"BINANCE_SPOT", "BYBIT_LINEAR"})
     void shouldWarnAWeekBeforeTheKeyExpires(Venue market) throws IOException {
         try (PaperRig rig = new PaperRig(directory, market, 1)) {

@@ -337,6 +337,7 @@ final class PaperRig implements AutoCloseable {
             gateway.poll(nowNs);
             stored.poll(nowNs);
             watch.poll(nowNs);
+            watch.standbyKey().poll(nowNs);
             election.poll(nowNs, true);
             wire.poll();
             while (writer.poll(nowNs, this::offer) > 0) {

@@ -41,6 +41,10 @@ final class RedundancyAlerts {
                 due.put(problem.subject(), alert(problem, period));
             }
         }
+        periods.replaceAll((subject, period) ->
+                due.containsKey(subject) && problems.stream().anyMatch(each -> each.continues(subject))
+                        ? new Period(period.first, now)
+                        : period);
         periods.values().removeIf(period -> now.minus(period.last).compareTo(RESOLVE_AFTER) >= 0);
         due.keySet().retainAll(periods.keySet());
         isStarting = now.compareTo(RESOLVE_AFTER) < 0;

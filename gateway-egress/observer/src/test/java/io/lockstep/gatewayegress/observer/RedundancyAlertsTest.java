@@ -56,6 +56,16 @@ final class RedundancyAlertsTest {
     }
 
     @Test
+    void shouldNotResolveAMachineWhileOneOfItsProcessesIsFaulty() {
+        after(100, fault("machine b"));
+
+        after(30, new Problem("member-1", Cause.FAULT, true, "member-1 on b does not respond", "Start it."));
+        assertThat(firing).extracting(Alert::subject).containsExactly("machine b");
+        assertThat(after(30, new Problem("member-2", Cause.FAULT, true, "member-2 on c is not ready", "")))
+                .isEmpty();
+    }
+
+    @Test
     void shouldKeepAnAlertThroughATakeover() {
         after(400, MEMBER);
         final List<Alert> before = firing;

@@ -13,10 +13,18 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import java.net.InetSocketAddress;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 import java.util.Map;
 
 /** A client's connection. What is sent to one that is closed, or that does not read, goes nowhere. */
 public final class Connection {
+    private static final DateTimeFormatter HTTP_DATE = DateTimeFormatter.ofPattern(
+                    "EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US)
+            .withZone(ZoneOffset.UTC);
+
     /** So much unread, and the connection is cut, as the venue does. */
     static final int UNREAD_BYTES_MAX = 8 * 1024 * 1024;
 
@@ -98,6 +106,7 @@ public final class Connection {
                 HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(status), Unpooled.wrappedBuffer(body));
         headers.forEach((name, value) -> response.headers().set(name, value));
         response.headers()
+                .set(HttpHeaderNames.DATE, HTTP_DATE.format(Instant.now()))
                 .set(HttpHeaderNames.CONTENT_TYPE, contentType)
                 .setInt(HttpHeaderNames.CONTENT_LENGTH, body.length);
         channel.writeAndFlush(response, channel.voidPromise());

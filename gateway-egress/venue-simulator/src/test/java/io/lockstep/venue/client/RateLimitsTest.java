@@ -49,6 +49,8 @@ final class RateLimitsTest {
             assertThat(refused.statusCode()).isEqualTo(429);
             assertThat(refused.body()).contains("\"code\":-1003");
             assertThat(refused.headers().firstValue("Retry-After")).contains("46");
+            assertThat(refused.headers().firstValue("Date").orElseThrow())
+                    .matches("\\w{3}, \\d\\d \\w{3} \\d{4} [0-9:]{8} GMT");
 
             pass(venue, Duration.ofSeconds(45));
             assertThat(weight(venue.get(DEPTH))).isEqualTo(DEPTH_WEIGHT);

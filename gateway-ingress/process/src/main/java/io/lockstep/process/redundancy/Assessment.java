@@ -14,11 +14,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Removes each machine in turn, and checks that every service still has enough healthy processes. */
+/** Removes each machine in turn, and checks that every service still has enough processes that could take over. */
 final class Assessment {
     private static final int MAX_LISTED = 3;
 
     private final List<Replicas> services;
+    private final Links links;
     private final Map<String, List<ProcessReport>> machines;
 
     /** A sentence about the paper venue, which has no standby; empty without one. */
@@ -31,8 +32,12 @@ final class Assessment {
                 .map(each -> " As a dry run, it also needs the paper venue on " + each.host() + ".")
                 .findFirst()
                 .orElse("");
+        final List<ProcessReport> members = reports.stream()
+                .filter(each -> each.process().kind() == ProcessKind.MEMBER)
+                .toList();
+        links = new Links(members);
         services = Stream.of(Service.values())
-                .map(service -> new Replicas(service, reports))
+                .map(service -> new Replicas(service, reports, members, links))
                 .filter(each -> !each.all.isEmpty())
                 .toList();
         machines = services.stream()
@@ -42,10 +47,18 @@ final class Assessment {
 
     Redundancy result() {
         final List<Problem> problems = new ArrayList<>();
-        machines.keySet().stream().filter(this::isLost).map(this::lostMachine).forEach(problems::add);
+        services.stream()
+                .filter(each -> each.service == Service.CLUSTER)
+                .forEach(cluster -> problems.addAll(links.problems(endangersTrading(cluster))));
+        machines.keySet().stream()
+                .filter(host -> isLost(host) && !links.hides(host))
+                .map(this::lostMachine)
+                .forEach(problems::add);
         for (final Replicas replicas : services) {
             replicas.all.stream()
                     .filter(each -> !isLost(each.process().host()))
+                    .filter(each ->
+                            each.responds() || !links.hides(each.process().host()))
                     .forEach(each -> fault(replicas, each).ifPresent(problems::add));
         }
         if (machines.size() == 1) {
@@ -106,7 +119,7 @@ final class Assessment {
 
     private Problem lostMachine(String host) {
         return new Problem(
-                "machine " + host,
+                Problem.MACHINE + host,
                 Cause.FAULT,
                 services.stream()
                         .filter(each ->
@@ -123,6 +136,7 @@ final class Assessment {
     private Optional<Problem> fault(Replicas replicas, ProcessReport report) {
         final DeployedProcess process = report.process();
         final List<String> unserved = replicas.unserved(report);
+        final Takeover.Fault dormant = replicas.dormantFault(report).orElse(null);
         final String text;
         String remedy = "Check its log, and run lockstep doctor on its machine.";
         if (!report.damage().isEmpty()) {
@@ -135,20 +149,22 @@ final class Assessment {
             remedy = "Run lockstep process start " + process.name()
                     + " on its machine. If it exits again, lockstep logs " + process.name()
                     + " has the cause and its remedy.";
+        } else if (dormant != null) {
+            text = dormant.text();
+            remedy = dormant.remedy();
         } else if (!report.isHealthy()) {
             text = "is not ready";
         } else if (!unserved.isEmpty()) {
             text = "cannot serve " + firstFew(unserved, ", ");
-            remedy = "Check its log, and its machine's access to the exchange.";
+            remedy = replicas.service == Service.BOTS
+                    ? "The bot fails only there: lockstep logs " + process.name()
+                            + " on that machine has the error. Install the same Python and packages as on the other machines."
+                    : "Check its log, and its machine's access to the exchange.";
         } else {
             return Optional.empty();
         }
         return Optional.of(new Problem(
-                process.name(),
-                Cause.FAULT,
-                endangersTrading(replicas),
-                process.name() + " on " + process.host() + " " + text,
-                remedy));
+                process.name(), Cause.FAULT, endangersTrading(replicas), report.label() + " " + text, remedy));
     }
 
     private static String firstFew(List<String> items, String separator) {

@@ -21,7 +21,7 @@ public record Redundancy(State state, String text, List<Problem> problems) {
     }
 
     public enum Cause {
-        /** A process or a machine has failed, or a member's files are damaged. */
+        /** A process or a machine has failed, or could not take over. */
         FAULT,
         /** The deployment file lists too few copies, or places them together. */
         LAYOUT,
@@ -32,7 +32,16 @@ public record Redundancy(State state, String text, List<Problem> problems) {
      * @param subject identifies the problem while it lasts
      * @param endangersTrading whether one more failure can stop trading, or a part of it
      */
-    public record Problem(String subject, Cause cause, boolean endangersTrading, String text, String remedy) {}
+    public record Problem(String subject, Cause cause, boolean endangersTrading, String text, String remedy) {
+        static final String MACHINE = "machine ";
+
+        /** Whether this is a fault on a machine that was the subject of an earlier problem, which has therefore not ended. */
+        public boolean continues(String earlierSubject) {
+            return cause == Cause.FAULT
+                    && earlierSubject.startsWith(MACHINE)
+                    && text.contains(" on " + earlierSubject.substring(MACHINE.length()) + " ");
+        }
+    }
 
     /** @param reports of a deployment's processes */
     public static Redundancy of(List<ProcessReport> reports) {

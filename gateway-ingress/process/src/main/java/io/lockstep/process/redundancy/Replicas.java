@@ -4,6 +4,7 @@ import io.lockstep.process.deployment.DeployedProcess;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
@@ -18,8 +19,13 @@ final class Replicas {
     /** An assignment that no healthy process serves indicates an outage of the exchange, which has its own alerts. */
     private final Set<String> served = new TreeSet<>();
 
-    Replicas(Service service, List<ProcessReport> reports) {
+    private final List<ProcessReport> members;
+    private final Links links;
+
+    Replicas(Service service, List<ProcessReport> reports, List<ProcessReport> members, Links links) {
         this.service = service;
+        this.members = members;
+        this.links = links;
         all = reports.stream()
                 .filter(each -> each.process().kind() == service.kind && !each.lacksNotifier())
                 .toList();
@@ -40,10 +46,24 @@ final class Replicas {
                 .toList();
     }
 
+    /** What would keep a process from taking over, even if it is healthy. */
+    Optional<Takeover.Fault> dormantFault(ProcessReport report) {
+        return report.clockFault(members)
+                .or(() -> report.takeover().faults().stream().findFirst())
+                .or(() -> report.killFileFault(all));
+    }
+
+    /** One of the remaining processes must reach a quorum of them. */
     boolean worksWithout(Predicate<DeployedProcess> isLost) {
-        final List<ProcessReport> left =
-                others(isLost).stream().filter(ProcessReport::isHealthy).toList();
-        return isEnough(left, (report, assignment) -> assigned(report).getOrDefault(assignment, false));
+        final List<ProcessReport> left = others(isLost).stream()
+                .filter(each -> each.isHealthy() && dormantFault(each).isEmpty())
+                .toList();
+        return left.stream()
+                .anyMatch(next -> isEnough(
+                        left.stream()
+                                .filter(each -> !links.isBroken(next, each))
+                                .toList(),
+                        (report, assignment) -> assigned(report).getOrDefault(assignment, false)));
     }
 
     /** As {@link #worksWithout}, if no process were faulty. */

@@ -7,6 +7,7 @@ import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.redundancy.Redundancy.Problem;
 import io.lockstep.process.redundancy.Redundancy.State;
+import io.lockstep.process.status.ClockOffset;
 import io.lockstep.process.status.StatusJson;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,7 @@ final class RedundancyTest {
         cell.values().removeIf(each -> each.process().kind() == kind);
         for (int i = 0; i < hosts.length; i++) {
             final DeployedProcess process = new DeployedProcess(kind, i + 1, new HostPort(hosts[i], 1));
-            cell.put(process.name(), new ProcessReport(process, true, null));
+            cell.put(process.name(), new ProcessReport(process, true, null, Takeover.NO_FAULTS, null));
             set(process.name(), true, status);
         }
     }
@@ -43,7 +44,20 @@ final class RedundancyTest {
         cell.computeIfPresent(
                 name,
                 (_, old) -> new ProcessReport(
-                        old.process(), isReady, status == null ? null : StatusJson.tree(status.replace("'", "\""))));
+                        old.process(),
+                        isReady,
+                        status == null ? null : StatusJson.tree(status.replace("'", "\"")),
+                        Takeover.NO_FAULTS,
+                        null));
+    }
+
+    private void report(String name, Takeover takeover, @Nullable ClockOffset clock) {
+        cell.computeIfPresent(
+                name, (_, old) -> new ProcessReport(old.process(), old.isReady(), old.status(), takeover, clock));
+    }
+
+    private void missChecks(String member, Integer... counts) {
+        report(member, new Takeover(List.of(), List.of(counts)), null);
     }
 
     private Redundancy expect(State state, String... problems) {
@@ -65,6 +79,75 @@ final class RedundancyTest {
             expect(state, name + " on " + healthy.process().host() + " is not ready");
             cell.put(name, healthy);
         });
+    }
+
+    @Test
+    void shouldFindAWrongClockWhateverTheClockOfTheObserver() {
+        for (final long rightMs : new long[] {0, 10_000}) {
+            List.copyOf(cell.keySet())
+                    .forEach(name -> report(name, Takeover.NO_FAULTS, new ClockOffset(rightMs, rightMs)));
+            report("member-1", Takeover.NO_FAULTS, new ClockOffset(rightMs - 2_900, rightMs)); // a slow response
+            expect(State.REDUNDANT);
+
+            report("member-1", Takeover.NO_FAULTS, new ClockOffset(rightMs, rightMs));
+            report("member-3", Takeover.NO_FAULTS, new ClockOffset(rightMs - 10_005, rightMs - 10_000));
+            report("connect-1", Takeover.NO_FAULTS, new ClockOffset(rightMs + 700, rightMs + 705));
+            expect(
+                    State.AT_RISK,
+                    "member-3 on c has a clock that is 10000 ms behind the members' clocks",
+                    "connect-1 on a has a clock that is 700 ms ahead of the members' clocks");
+        }
+    }
+
+    @Test
+    void shouldNotCountAProcessThatReportsAFault() {
+        report("member-2", new Takeover(List.of(new Takeover.Fault("has a full disk", "Free it.")), List.of()), null);
+
+        assertThat(expect(State.AT_RISK, "member-2 on b has a full disk")
+                        .lines()
+                        .getLast())
+                .endsWith("Free it.");
+    }
+
+    @Test
+    void shouldNameABrokenLinkFromEitherSideOfIt() {
+        final String broken = "member-2 on b and member-3 on c cannot reach each other";
+        missChecks("member-1", 0, 0, 0);
+        missChecks("member-2", 0, 0, 2);
+        expect(State.REDUNDANT);
+
+        missChecks("member-2", 0, 0, 3);
+        expect(State.AT_RISK, broken);
+
+        List.of("member-3", "feed-2", "runner-2").forEach(name -> set(name, false, null));
+        expect(State.AT_RISK, broken);
+
+        missChecks("member-1", 0, 0, 1);
+        expect(State.AT_RISK, "No process on c responds: member-3, feed-2, runner-2");
+    }
+
+    @Test
+    void shouldReportAKillFileThatOnlyTheStandbyHas() {
+        final String killed = "{'accounts':[{'id':7,'epoch':0,'killFiles':['KILL'],'venue':{'up':true}}]}";
+        set("gateway-2", true, killed);
+        expect(State.AT_RISK, "gateway-2 on b has the kill file KILL, which would block its orders");
+
+        set("gateway-1", true, killed.replace("'epoch':0", "'epoch':4"));
+        expect(State.REDUNDANT);
+    }
+
+    @Test
+    void shouldReportABotThatFailsOnOneRunner() {
+        final String bot = "{'bots':[{'name':'keeper','state':'RUNNING'}]}";
+        set("runner-1", true, bot);
+        set("runner-2", true, bot);
+        expect(State.REDUNDANT);
+
+        set("runner-2", true, bot.replace("RUNNING", "BACKOFF"));
+        expect(State.AT_RISK, "runner-2 on c cannot serve bot keeper");
+
+        set("runner-1", true, bot.replace("RUNNING", "BACKOFF"));
+        expect(State.REDUNDANT);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.lockstep.cell.deploy.doctor;
 
 import io.lockstep.cell.deploy.Shell;
+import io.lockstep.cell.deploy.status.CellStatus;
 import io.lockstep.cell.deploy.status.Health;
 import io.lockstep.cell.deploy.status.ProcessProbe;
 import io.lockstep.cell.deploy.up.OutdatedProcess;
@@ -19,6 +20,8 @@ import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.deployment.SettingsFile;
+import io.lockstep.process.redundancy.Redundancy;
+import io.lockstep.process.status.ClockOffset;
 import io.lockstep.process.status.ProcessInfo;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -27,7 +30,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,12 +40,10 @@ final class CellChecks {
     private static final String MISMATCH = "consistency";
     private static final String BACKSTOPS = "backstops";
     private static final String LIMITS = "limits";
+    private static final String REDUNDANCY = "redundancy";
 
     /** An order's deadline is one second after its commit, by the leader's clock. */
     private static final long WARN_OFFSET_MS = 100;
-
-    private static final long FAIL_OFFSET_MS = 500;
-    private static final int CLOCK_SAMPLES = 3;
 
     /** @param offsetMs how far its clock is certainly ahead of this machine's, allowing for the round trip */
     record Observation(
@@ -54,21 +54,15 @@ final class CellChecks {
             @Nullable Profile profile) {
         static Observation of(DeployedProcess process, ProcessProbe client) {
             final Health health = client.health(process);
-            ProcessInfo info = null;
-            long atLeast = Long.MIN_VALUE;
-            long atMost = Long.MAX_VALUE;
-            for (int i = 0; i < CLOCK_SAMPLES && health.state() != Health.State.DOWN; i++) {
-                final long beforeMs = System.currentTimeMillis();
-                final ProcessInfo sample = client.info(process).orElse(null);
-                if (sample != null) {
-                    info = sample;
-                    final long remoteMs = TimeUnit.MICROSECONDS.toMillis(sample.timeMicros());
-                    atLeast = Math.max(atLeast, remoteMs - System.currentTimeMillis());
-                    atMost = Math.min(atMost, remoteMs - beforeMs);
-                }
-            }
-            return new Observation(
-                    process, health, info, atLeast > 0 ? atLeast : Math.min(0, atMost), profileOf(process));
+            final ProcessInfo info = health.state() == Health.State.DOWN
+                    ? null
+                    : client.info(process).orElse(null);
+            final long offsetMs = info == null
+                    ? 0
+                    : client.clock(process)
+                            .map(clock -> clock.aheadOfMs(ClockOffset.OWN))
+                            .orElse(0L);
+            return new Observation(process, health, info, offsetMs, profileOf(process));
         }
 
         private static @Nullable Profile profileOf(DeployedProcess process) {
@@ -134,6 +128,17 @@ final class CellChecks {
                         findings.warn(PROCESSES, name + " reports: " + warning, "run lockstep doctor on " + host));
     }
 
+    void redundancy() {
+        if (observations.stream().allMatch(seen -> seen.info() == null)) {
+            return;
+        }
+        try (ProcessProbe client = new ProcessProbe(deployment)) {
+            final Redundancy found = CellStatus.query(deployment, client).redundancy();
+            found.problems().forEach(problem -> findings.warn(REDUNDANCY, problem.text(), problem.remedy()));
+            findings.otherwiseOk(REDUNDANCY, found.text());
+        }
+    }
+
     void clocks(Shell shell) {
         final String remedy =
                 "synchronise both machines with NTP, then restart the process: it keeps the clock offset that it started with";
@@ -141,7 +146,7 @@ final class CellChecks {
             final long offset = Math.abs(seen.offsetMs());
             final String message = "the clock of " + seen.process().name() + " is " + offset + " ms "
                     + (seen.offsetMs() > 0 ? "ahead of" : "behind") + " this machine's";
-            if (offset >= FAIL_OFFSET_MS) {
+            if (offset >= ClockOffset.TOLERANCE_MS) {
                 findings.fail(CLOCKS, message, remedy);
             } else if (offset >= WARN_OFFSET_MS) {
                 findings.warn(CLOCKS, message, remedy);

@@ -60,6 +60,7 @@ public final class Doctor {
         if (includesCell) {
             final CellChecks cell = new CellChecks(deployment, observations, findings);
             cell.processes();
+            cell.redundancy();
             cell.clocks(Shell.withTimeout(Duration.ofSeconds(5)));
             cell.engine();
             cell.feeds();

@@ -11,7 +11,6 @@ import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
-import io.lockstep.process.redundancy.ProcessReport;
 import io.lockstep.process.redundancy.Redundancy;
 import io.lockstep.process.status.StatusJson;
 import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
@@ -28,7 +27,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -108,7 +106,8 @@ public record CellStatus(
                         : Headline.unknown(
                                 mode,
                                 "NO STRATEGY CAN TRADE: no leader responds. Unless the members are starting, start them with lockstep up"),
-                redundancy(deployment, rows));
+                Redundancy.of(client.forAll(process ->
+                        client.report(process, rows.get(deployment.processes().indexOf(process))))));
     }
 
     private static List<String> statuses(List<Row> rows, ProcessKind kind) {
@@ -116,15 +115,6 @@ public record CellStatus(
                 .filter(row -> row.kind().equals(kind.label()))
                 .map(row -> Objects.toString(row.status(), ""))
                 .toList();
-    }
-
-    private static Redundancy redundancy(Deployment deployment, List<Row> rows) {
-        return Redundancy.of(IntStream.range(0, rows.size())
-                .mapToObj(index -> new ProcessReport(
-                        deployment.processes().get(index),
-                        rows.get(index).state() == Health.State.READY,
-                        rows.get(index).status()))
-                .toList());
     }
 
     /** The gateways' settings may need variables that only their own machines have. */

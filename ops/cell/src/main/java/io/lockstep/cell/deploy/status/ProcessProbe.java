@@ -9,6 +9,8 @@ import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.PortConflict;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.deployment.SettingsFile;
+import io.lockstep.process.redundancy.ProcessReport;
+import io.lockstep.process.status.ClockOffset;
 import io.lockstep.process.status.ProcessInfo;
 import io.lockstep.process.status.StatusClient;
 import io.lockstep.process.status.StatusJson;
@@ -50,6 +52,15 @@ public final class ProcessProbe implements AutoCloseable {
         return process.kind() == ProcessKind.EDGE
                 ? Optional.empty()
                 : body(process, ProcessInfo.ROUTE).flatMap(json -> StatusJson.read(json, ProcessInfo.class));
+    }
+
+    /** Empty if the process does not respond. */
+    public Optional<ClockOffset> clock(DeployedProcess process) {
+        return ClockOffset.measure(http, process.status());
+    }
+
+    ProcessReport report(DeployedProcess process, CellStatus.Row row) {
+        return ProcessReport.complete(process, row.state() == Health.State.READY, row.status(), http);
     }
 
     /** A process is down if another cell responds in its place. */
