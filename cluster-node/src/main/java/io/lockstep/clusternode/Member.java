@@ -23,6 +23,7 @@ import io.lockstep.clusternode.storage.LogLayout;
 import io.lockstep.clusternode.storage.LogTerms;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.process.FreeSpace;
+import io.lockstep.process.log.AppliedCopy;
 import io.lockstep.process.log.DeployedBots;
 import io.lockstep.process.log.DurableLog;
 import io.lockstep.process.log.LogReaders;
@@ -155,10 +156,16 @@ public final class Member implements AutoCloseable {
         statusServer.show(LogTerms.ROUTE, _ -> LogTerms.text(node.clusterDirectory()));
     }
 
-    /** Fetches what was deployed or quarantined while this member was down. */
+    /** Fetches what was deployed, applied or quarantined while this member was down. */
     private void fetchAttachments() throws IOException {
         if (config.members().count() > 1 && Files.isDirectory(config.dataDir().resolve("archive"))) {
             Attachments.fetch(config, config.principal(), config.dataDir(), LOG::warn);
+            try {
+                AppliedCopy.latest(config.members().seenFrom(config.id()), config.principal())
+                        .storeInFileIfLater(config.dataDir().resolve(AppliedCopy.FILE_NAME));
+            } catch (IOException e) { // a member must also start on a full disk
+                LOG.warn("cannot store the applied deployment file: {}", e.toString());
+            }
         }
     }
 

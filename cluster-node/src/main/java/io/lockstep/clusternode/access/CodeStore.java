@@ -3,6 +3,7 @@ package io.lockstep.clusternode.access;
 import io.lockstep.codecs.DurableFiles;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.snapshot.Role;
+import io.lockstep.process.log.AppliedCopy;
 import io.lockstep.process.log.DeployedBots;
 import io.lockstep.process.log.MemberFiles;
 import io.lockstep.process.log.UsersCopy;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The code that operators upload to a member: strategy jars, which it runs, and bot packages, which it only keeps for runners. It serves
- * all {@link Attachments}, and keeps the {@link UsersCopy}.
+ * all {@link Attachments}, and keeps the {@link UsersCopy} and the {@link AppliedCopy}.
  */
 public final class CodeStore {
     private static final Logger LOG = LoggerFactory.getLogger(CodeStore.class);
@@ -48,6 +49,8 @@ public final class CodeStore {
         return Map.<String, FileEndpoint.Action>of(
                         MemberFiles.EDGE_USERS,
                         (copy, principal, _) -> exchangeUsers(copy, principal.role()),
+                        MemberFiles.APPLIED,
+                        (copy, principal, _) -> exchangeApplied(copy, principal.role()),
                         MemberFiles.STRATEGY_JARS,
                         (jar, _, sender) -> backedUp(storeJar(jar, sender)),
                         MemberFiles.BOT_PACKAGES,
@@ -68,6 +71,18 @@ public final class CodeStore {
             throw new IOException("the edge's users need the role MEMBER, not " + role);
         }
         return UsersCopy.decode(copy).storeIfLater(dataDir).encode();
+    }
+
+    /** An operator does not get the files, which can contain secrets. */
+    private synchronized byte[] exchangeApplied(byte[] copy, Role role) throws IOException {
+        final UsersCopy latest = UsersCopy.decode(copy).storeInFileIfLater(dataDir.resolve(AppliedCopy.FILE_NAME));
+        return role == Role.MEMBER
+                ? latest.encode()
+                : AppliedCopy.in(latest)
+                        .map(each -> new AppliedCopy(each.machine(), each.checksum(), Map.of())
+                                .withVersion(latest.version()))
+                        .orElse(UsersCopy.NONE)
+                        .encode();
     }
 
     private byte[] storeJar(byte[] jar, String sender) throws IOException {

@@ -110,6 +110,7 @@ public final class FileEndpoint implements HttpHandler {
                         "authentication failed: the principal or its secret is not in this member's principals file");
             } else if (sender.role() != Role.OPERATOR
                     && !route.equals(MemberFiles.EDGE_USERS)
+                    && !(sender.role() == Role.MEMBER && route.equals(MemberFiles.APPLIED))
                     && !route.equals(MemberFiles.ATTACHMENTS)
                     && !route.equals(MemberFiles.SEGMENTS)
                     && !(sender.role() == Role.BOT && route.equals(MemberFiles.BOT_DOWNLOADS))) {

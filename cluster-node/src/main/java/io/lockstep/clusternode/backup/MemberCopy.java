@@ -9,6 +9,7 @@ import io.lockstep.clusternode.storage.EntryMarker;
 import io.lockstep.clusternode.storage.LogEndMarkers;
 import io.lockstep.codecs.DurableFiles;
 import io.lockstep.codecs.segment.SegmentNames;
+import io.lockstep.process.log.AppliedCopy;
 import io.lockstep.process.log.UsersCopy;
 import java.io.File;
 import java.io.IOException;
@@ -138,7 +139,13 @@ public final class MemberCopy {
     private static void copyOthers(Path from, Path to) throws IOException {
         for (Path file : DataSwap.content(from)) {
             final String name = String.valueOf(file.getFileName());
-            if (!Set.of("archive", "cluster", "forced", EntryMarker.FILE_NAME, UsersCopy.FILE_NAME)
+            if (!Set.of(
+                            "archive",
+                            "cluster",
+                            "forced",
+                            EntryMarker.FILE_NAME,
+                            UsersCopy.FILE_NAME,
+                            AppliedCopy.FILE_NAME)
                     .contains(name)) {
                 copy(file, to.resolve(name));
             }

@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.lockstep.clusternode.storage.EntryMarker;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.codecs.Principals;
+import io.lockstep.process.log.AppliedCopy;
 import io.lockstep.process.log.DeployedBots;
 import io.lockstep.process.log.MemberFiles;
 import io.lockstep.process.log.UsersCopy;
@@ -25,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -101,6 +103,22 @@ final class FileEndpointTest {
                 CELL,
                 principals.require(principal),
                 digest.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private UsersCopy exchangeApplied(String principal, UsersCopy offer) throws IOException {
+        return UsersCopy.decode(
+                MemberFiles.send(address, MemberFiles.APPLIED, CELL, principals.require(principal), offer.encode()));
+    }
+
+    @Test
+    void shouldKeepTheLatestDeploymentAndReturnItsFilesOnlyToMembers() throws IOException {
+        final AppliedCopy applied = new AppliedCopy("host", "checksum", Map.of("lockstep.conf", "a secret"));
+        exchangeApplied("operator", applied.withVersion(2));
+
+        assertThat(AppliedCopy.in(exchangeApplied("operator", new AppliedCopy("older", "", Map.of()).withVersion(1))))
+                .contains(new AppliedCopy("host", "checksum", Map.of()));
+        assertThat(AppliedCopy.in(exchangeApplied("member-0", UsersCopy.NONE))).contains(applied);
+        assertThatThrownBy(() -> exchangeApplied("feed", UsersCopy.NONE)).hasMessageContaining("needs OPERATOR");
     }
 
     @Test

@@ -191,6 +191,9 @@ final class CellCommands {
             if (file != null && !ifNew) {
                 UnappliedEdits.of(Deployment.load(file))
                         .forEach(line -> call.out().println("warning: " + line));
+                new AppliedDeployment(Deployment.load(file), call.config())
+                        .conflict()
+                        .ifPresent(line -> call.out().println("warning: " + line));
             }
             call.out().flush();
             if (isDryRun) {
@@ -227,6 +230,10 @@ final class CellCommands {
             } catch (IOException e) {
                 warn(call, deployment -> UnservedInstruments.query(deployment).lines());
                 throw e;
+            } finally {
+                if (file != null) { // also after a failure, because some changes may have taken effect
+                    new AppliedDeployment(Deployment.load(file), call.config()).store(call.out()::println);
+                }
             }
         }
 

@@ -14,6 +14,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.Set;
 
 /**
  * Transfers strategy jars and bot packages to and from a member's status port. {@code GET} returns a single-use challenge. {@code PUT}
@@ -36,6 +37,9 @@ public final class MemberFiles {
 
     /** The request is a {@link UsersCopy}, and the response is the member's latest, with a proof. */
     public static final String EDGE_USERS = "/edge-users";
+
+    /** Like {@link #EDGE_USERS}, for an {@link AppliedCopy}. */
+    public static final String APPLIED = "/applied-deployment";
 
     public static final int MAX_BYTES = 16 << 20;
     public static final String PRINCIPAL = "Lockstep-Principal";
@@ -103,7 +107,7 @@ public final class MemberFiles {
                             .header(DIGEST, digest)
                             .header(PROOF, proof(principal, route, challenge, digest))
                             .PUT(HttpRequest.BodyPublishers.ofByteArray(body)));
-            if ((route.equals(ATTACHMENTS) || route.equals(SEGMENTS) || route.equals(EDGE_USERS))
+            if (Set.of(ATTACHMENTS, SEGMENTS, EDGE_USERS, APPLIED).contains(route)
                     && !responseProof(principal, challenge, body, response.body())
                             .equals(response.headers().firstValue(PROOF).orElse(""))) {
                 throw new IOException("the response from " + status + " is damaged, or not from a member of this cell");

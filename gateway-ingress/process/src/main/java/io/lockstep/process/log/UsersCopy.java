@@ -10,6 +10,7 @@ import java.util.Arrays;
 /**
  * A member's copy of the edge's users file. It is kept outside the log and its backups, because every reader can read those, and a restore
  * must not bring back a revoked key. Format: a line with the SHA-256 digest of the rest, a line with the version, and the file.
+ * An {@link AppliedCopy} is stored in the same format.
  *
  * @param version higher for a later copy
  */
@@ -33,17 +34,24 @@ public record UsersCopy(long version, String text) {
     }
 
     public static UsersCopy read(Path memberDirectory) throws IOException {
-        final Path file = memberDirectory.resolve(FILE_NAME);
+        return readFile(memberDirectory.resolve(FILE_NAME));
+    }
+
+    public static UsersCopy readFile(Path file) throws IOException {
         return Files.exists(file) ? decode(Files.readAllBytes(file)) : NONE;
     }
 
     /** Returns the later of this copy and the member's, which the member has afterwards. Calls must not overlap. */
     public UsersCopy storeIfLater(Path memberDirectory) throws IOException {
-        final UsersCopy stored = read(memberDirectory);
+        return storeInFileIfLater(memberDirectory.resolve(FILE_NAME));
+    }
+
+    public UsersCopy storeInFileIfLater(Path file) throws IOException {
+        final UsersCopy stored = readFile(file);
         if (version <= stored.version) {
             return stored;
         }
-        DurableFiles.replacePrivate(memberDirectory.resolve(FILE_NAME), encode());
+        DurableFiles.replacePrivate(file, encode());
         return this;
     }
 

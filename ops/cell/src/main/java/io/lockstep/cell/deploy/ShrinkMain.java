@@ -16,6 +16,7 @@ import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.FirmFile;
 import io.lockstep.process.deployment.LocalHost;
 import io.lockstep.process.deployment.ProcessKind;
+import io.lockstep.process.log.AppliedCopy;
 import io.lockstep.process.log.UsersCopy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -145,6 +146,7 @@ public final class ShrinkMain extends DeploymentCommand {
         Files.copy(old.file(), kept.resolve(old.file().getFileName()));
         if (source.equals(target)) {
             new LogEndMarkers(target).markAsBackup();
+            Files.deleteIfExists(target.resolve(AppliedCopy.FILE_NAME)); // apply does not update it on one machine
         } else {
             MemberCopy.make(source, target);
         }

@@ -10,6 +10,7 @@ import io.lockstep.clusternode.peers.Profile;
 import io.lockstep.clusternode.peers.ProfilePort;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.codecs.Principals;
+import io.lockstep.gatewayingress.command.AppliedDeployment;
 import io.lockstep.gatewayingress.command.CellChanges;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.command.Commands;
@@ -28,6 +29,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -187,6 +189,14 @@ final class CellChecks {
             final OperatorConfig operator = OperatorConfig.load(deployment.file(), List.of());
             if (operator.principals().isMissingFile()) {
                 findings.otherwiseOk(LIMITS, "not compared, because this machine has no operator's secret");
+                return;
+            }
+            final Optional<String> conflict = new AppliedDeployment(deployment, operator).conflict();
+            if (conflict.isPresent()) {
+                findings.warn(
+                        LIMITS,
+                        conflict.get(),
+                        "unless you have edited a current copy, get the file and its includes from there. If that machine is lost, lockstep rejoin restores them on its replacement");
                 return;
             }
             try (OperatorDesk desk = new OperatorDesk(operator)) {

@@ -16,6 +16,7 @@ import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.FirmFile;
 import io.lockstep.process.deployment.ProcessKind;
+import io.lockstep.process.log.AppliedCopy;
 import io.lockstep.process.status.StatusClient;
 import io.lockstep.statemachine.engine.Behaviour;
 import java.io.IOException;
@@ -35,7 +36,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description =
-                "Brings back a lost machine while the cell trades. Run it on the new machine: it starts the tunnel, fetches the log and the dashboard's users from the other members, and continues as lockstep up. It can be repeated after a failure.",
+                "Brings back a lost machine while the cell trades. Run it on the new machine: it starts the tunnel, fetches the log, the applied settings and the dashboard's users from the other members, and continues as lockstep up. It can be repeated after a failure.",
         footer = {"", "Exit codes: those of lockstep up.", "More: ops/runbooks/lost-machine.md"})
 public final class RejoinMain extends DeploymentCommand {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -172,6 +173,12 @@ public final class RejoinMain extends DeploymentCommand {
                 } else {
                     new MemberReplacement(config, TIMEOUT, this::print).carryOut(null, true);
                     print(cell.qualifiedName(member) + " has the cell's log again");
+                }
+                final AppliedCopy applied = AppliedCopy.in(
+                                AppliedCopy.latest(config.members().seenFrom(member.id()), config.principal()))
+                        .orElse(null);
+                if (applied != null && FirmFile.cellOf(cell.file()) == null) {
+                    AppliedRestore.restore(cell.file(), applied, this::print);
                 }
             }
         }
