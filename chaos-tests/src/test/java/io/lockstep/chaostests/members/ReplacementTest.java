@@ -8,7 +8,12 @@ import io.aeron.cluster.RecordingLog;
 import io.lockstep.archivetools.log.SegmentFiles;
 import io.lockstep.archivetools.verify.Verification;
 import io.lockstep.clusternode.BackupMain;
+import io.lockstep.clusternode.config.MemberAddresses;
+import io.lockstep.clusternode.peers.Incarnations;
+import io.lockstep.clusternode.peers.Profile;
+import io.lockstep.clusternode.peers.ProfilePort;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
@@ -99,6 +104,38 @@ final class ReplacementTest {
                     .exists();
             assertThat(backup(member.directory(), "later").resolve("replaced-1"))
                     .doesNotExist();
+            cluster.converge();
+            new FinalChecks(cluster).run();
+        }
+    }
+
+    @Test
+    void shouldRefuseThePreviousDataOfAReplacedMember() throws IOException {
+        try (MemberCluster cluster = new MemberCluster(directory, 4)) {
+            cluster.client().load(true);
+            final MemberUnderTest member =
+                    cluster.followersOf(cluster.awaitLeader()).getFirst();
+            final Path numbers = member.directory().resolve(Incarnations.FILE_NAME);
+            cluster.await("its incarnation", () -> Files.exists(numbers));
+            member.stop();
+            final Path previous = Files.move(member.directory(), elsewhere.resolve("previous"));
+            DiskScenarios.replace(cluster, member);
+            final MemberUnderTest peer = cluster.members().get((member.id() + 1) % 3);
+            final MemberAddresses.Address address = peer.config().members().get(peer.id());
+            cluster.await("a peer to know of the replacement", () -> {
+                final Profile profile =
+                        ProfilePort.request(new InetSocketAddress(address.host(), address.profilePort()));
+                return profile != null && profile.incarnations().get(member.id()) > 0;
+            });
+            member.stop();
+
+            final Path current = Files.move(member.directory(), elsewhere.resolve("current"));
+            Files.move(previous, member.directory());
+            assertThatThrownBy(member::start).hasMessageContaining("was replaced on");
+
+            Files.move(member.directory(), previous);
+            Files.move(current, member.directory());
+            member.start();
             cluster.converge();
             new FinalChecks(cluster).run();
         }

@@ -3,6 +3,7 @@ package io.lockstep.clusternode.backup;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import io.lockstep.clusternode.aeron.Recording;
+import io.lockstep.clusternode.peers.Incarnations;
 import io.lockstep.clusternode.storage.DataDirectory;
 import io.lockstep.clusternode.storage.DataSwap;
 import io.lockstep.clusternode.storage.EntryMarker;
@@ -145,7 +146,8 @@ public final class MemberCopy {
                             "forced",
                             EntryMarker.FILE_NAME,
                             UsersCopy.FILE_NAME,
-                            AppliedCopy.FILE_NAME)
+                            AppliedCopy.FILE_NAME,
+                            Incarnations.FILE_NAME)
                     .contains(name)) {
                 copy(file, to.resolve(name));
             }

@@ -19,7 +19,7 @@ public record Comparison(Profile own, Principals principals, Map<Integer, Profil
     /**
      * The reason why this member must stop, if there is one.
      *
-     * @param isJoined whether it leads or follows; then only a majority of its peers can stop it
+     * @param isJoined whether it leads or follows; then only a majority of its peers can stop it, unless it was replaced
      */
     public Optional<String> refusal(boolean isJoined) {
         final List<Profile> foreign =
@@ -35,6 +35,10 @@ public record Comparison(Profile own, Principals principals, Map<Integer, Profil
         for (Profile peer : peers.values()) {
             if (!isJoined && provesLostLog(peer)) {
                 return Optional.of(emptyDirectory(own.id(), "member " + peer.id() + " has the cell's log"));
+            }
+            final Optional<String> replaced = Incarnations.refusal(own.id(), own.incarnations(), peer);
+            if (own.hasLog() && Incarnations.isSameCell(own, peer) && replaced.isPresent()) {
+                return replaced;
             }
         }
         if (peers.values().stream()

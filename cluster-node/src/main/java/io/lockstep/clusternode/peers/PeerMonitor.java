@@ -57,6 +57,7 @@ public final class PeerMonitor implements AutoCloseable {
     private final CellPin pin;
     private final boolean createsCell;
     private final Path membersSeenFile;
+    private final Incarnations incarnations;
     private final @Nullable ProfilePort port;
     private final ErrorLines errors =
             new ErrorLines(line -> LOG.warn("cannot compare with the other members: {}", line));
@@ -87,7 +88,11 @@ public final class PeerMonitor implements AutoCloseable {
         }
         membersSeenFile = data.path().resolve("members-seen");
         membersSeen = readMembersSeen();
-        requireAdmission(compare());
+        incarnations = new Incarnations(config.id(), data.path());
+        final Map<Integer, Profile> peers = profiles(config);
+        incarnations.begin(config.members().count(), hasLog, peers.values());
+        requireAdmission(compare(peers));
+        recordIncarnations(peers);
         if (!hasLog) {
             ForcedLog.write(membersSeenFile, Long.toString(membersSeen));
         }
@@ -119,7 +124,7 @@ public final class PeerMonitor implements AutoCloseable {
     public void awaitAllPeers(BooleanSupplier isStopping) throws IOException {
         long warningNs = System.nanoTime() + FIRST_JOINING_WARNING_NS;
         while (createsCell) {
-            final Comparison comparison = compare();
+            final Comparison comparison = compare(profiles(config));
             requireAdmission(comparison);
             if (comparison.silent().isEmpty()) {
                 return;
@@ -160,17 +165,17 @@ public final class PeerMonitor implements AutoCloseable {
 
     private @Nullable ProfilePort openPort() throws IOException {
         try {
-            return new ProfilePort(address(config.id()), this::profile);
+            return new ProfilePort(address(config, config.id()), this::profile);
         } catch (SocketException e) {
             LOG.warn(
                     "other members cannot compare their settings with this one: cannot open UDP port {}: {}",
-                    address(config.id()),
+                    address(config, config.id()),
                     e.getMessage());
             return null;
         }
     }
 
-    private InetSocketAddress address(int id) {
+    private static InetSocketAddress address(NodeConfig config, int id) {
         final MemberAddresses.Address member = config.members().get(id);
         return new InetSocketAddress(member.host(), member.profilePort());
     }
@@ -188,17 +193,22 @@ public final class PeerMonitor implements AutoCloseable {
                 principals.current().all().stream()
                         .map(Principals.Principal::fingerprint)
                         .toList(),
-                ownSnapshot.getAsLong());
+                ownSnapshot.getAsLong(),
+                incarnations.numbers());
     }
 
-    private Comparison compare() throws IOException {
+    static Map<Integer, Profile> profiles(NodeConfig config) {
         final Map<Integer, Profile> peers = new TreeMap<>();
         for (int id = 0; id < config.members().count(); id++) {
-            final Profile peer = id == config.id() ? null : ProfilePort.request(address(id));
+            final Profile peer = id == config.id() ? null : ProfilePort.request(address(config, id));
             if (peer != null) {
                 peers.put(id, peer);
             }
         }
+        return peers;
+    }
+
+    private Comparison compare(Map<Integer, Profile> peers) throws IOException {
         hasLog = hasLog || isLogPresent(); // after the requests: a peer may have seen a log that began meanwhile
         final Comparison comparison = new Comparison(profile(), principals.current(), peers);
         latestSnapshot = comparison.latestSnapshot();
@@ -241,12 +251,13 @@ public final class PeerMonitor implements AutoCloseable {
         } catch (DifferentCellException e) {
             return e.getMessage();
         }
-        final Comparison comparison = compare();
+        final Comparison comparison = compare(profiles(config));
         final String refusal = comparison.refusal(isJoined).orElse(null);
         if (refusal == null) {
             warn(comparison, isJoined);
             lacksSecret = comparison.lacksSecret();
             countMissedChecks(comparison);
+            recordIncarnations(comparison.peers());
             recordMembersSeen(comparison);
         }
         return refusal;
@@ -289,6 +300,16 @@ public final class PeerMonitor implements AutoCloseable {
         } else if (System.nanoTime() - joiningWarningNs > 0 && !Transition.isUnderWay()) {
             joiningWarningNs = System.nanoTime() + JOINING_WARNING_INTERVAL_NS;
             LOG.warn("this member is still JOINING: {}", comparison.likelyCause());
+        }
+    }
+
+    private void recordIncarnations(Map<Integer, Profile> peers) {
+        try {
+            if (config.members().count() > 1) {
+                incarnations.record(profile(), peers.values());
+            }
+        } catch (IOException e) { // a member must also start on a full disk
+            errors.onError(e);
         }
     }
 

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param membersSeen bit N is set if member N has had this cell's log
  * @param secrets a fingerprint of each line of its principals file
  * @param snapshotPosition log position of its latest complete snapshot; 0 if it has none, or does not report it
+ * @param incarnations by member; empty if it does not report them
  */
 public record Profile(
         int id,
@@ -21,7 +22,8 @@ public record Profile(
         String durability,
         List<String> members,
         List<String> secrets,
-        long snapshotPosition) {
+        long snapshotPosition,
+        List<Long> incarnations) {
     private static final String HEADER = "lockstep-profile";
     private static final int LINES = 8;
 
@@ -46,7 +48,8 @@ public record Profile(
                         durability,
                         String.join(" ", members),
                         String.join(" ", secrets),
-                        Long.toString(snapshotPosition))
+                        Long.toString(snapshotPosition),
+                        Incarnations.format(incarnations))
                 .getBytes(StandardCharsets.UTF_8);
     }
 
@@ -65,7 +68,8 @@ public record Profile(
                     lines[5],
                     List.of(lines[6].split(" ", -1)),
                     List.of(lines[7].split(" ", -1)),
-                    lines.length > LINES ? Long.parseLong(lines[LINES]) : 0);
+                    lines.length > LINES ? Long.parseLong(lines[LINES]) : 0,
+                    Incarnations.parse(lines.length > LINES + 1 ? lines[LINES + 1] : ""));
         } catch (IllegalArgumentException e) {
             return null;
         }

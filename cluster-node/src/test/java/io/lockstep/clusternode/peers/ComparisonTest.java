@@ -39,7 +39,8 @@ final class ComparisonTest {
                 principals().all().stream()
                         .map(Principals.Principal::fingerprint)
                         .toList(),
-                1_000L * id);
+                1_000L * id,
+                List.of());
     }
 
     private Profile running(int id, long cell) throws IOException {

@@ -29,7 +29,8 @@ final class ProfileFuzzTest {
                     "forced",
                     List.of("[::1]:20000", "b:1"),
                     List.of("0a1b2c3d"),
-                    random.nextLong());
+                    random.nextLong(),
+                    List.of(0L, random.nextLong()));
             final byte[] datagram = profile.encode();
             assertThat(Profile.decode(datagram)).isEqualTo(profile);
             datagram[random.nextInt(datagram.length)] = (byte) random.nextInt();

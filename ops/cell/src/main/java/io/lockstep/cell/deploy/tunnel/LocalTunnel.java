@@ -96,11 +96,16 @@ public record LocalTunnel(TunnelFiles files, int machine) {
         return TunnelFiles.runningMachine().isPresent();
     }
 
-    public void stop(boolean usesSystemd) throws IOException {
-        SHELL.require(
-                usesSystemd
-                        ? List.of("systemctl", "disable", "--now", unit(machine))
-                        : List.of("wg-quick", "down", TunnelFiles.interfaceName(machine)));
+    public void stop(boolean usesSystemd, Consumer<String> lines) {
+        try {
+            SHELL.require(
+                    usesSystemd
+                            ? List.of("systemctl", "disable", "--now", unit(machine))
+                            : List.of("wg-quick", "down", TunnelFiles.interfaceName(machine)));
+            lines.accept("stopped the tunnel again");
+        } catch (IOException e) {
+            lines.accept("cannot stop the tunnel: " + e.getMessage());
+        }
     }
 
     /** Makes a tunnel that already runs use corrected addresses. */

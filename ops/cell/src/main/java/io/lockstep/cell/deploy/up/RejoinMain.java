@@ -106,7 +106,7 @@ public final class RejoinMain extends DeploymentCommand {
             }
         } catch (IOException | RuntimeException e) {
             if (newTunnel != null) {
-                stop(newTunnel);
+                newTunnel.stop(usesSystemd, this::print);
             }
             throw e;
         }
@@ -127,15 +127,6 @@ public final class RejoinMain extends DeploymentCommand {
                             + " If only a member's data is lost, use lockstep replace: ops/runbooks/damaged-log.md");
                 }
             }
-        }
-    }
-
-    private void stop(LocalTunnel tunnel) {
-        try {
-            tunnel.stop(usesSystemd);
-            print("stopped the tunnel again");
-        } catch (IOException e) {
-            print("cannot stop the tunnel: " + e.getMessage());
         }
     }
 

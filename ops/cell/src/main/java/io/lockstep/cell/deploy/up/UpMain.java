@@ -7,6 +7,8 @@ import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.doctor.Doctor;
 import io.lockstep.cell.deploy.doctor.Findings;
 import io.lockstep.cell.deploy.tunnel.LocalTunnel;
+import io.lockstep.clusternode.NodeConfig;
+import io.lockstep.clusternode.peers.Incarnations;
 import io.lockstep.codecs.Release;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.DeployedProcess;
@@ -118,6 +120,9 @@ public final class UpMain extends DeploymentCommand {
                                     .toList()
                             + ", and none of these is an address of this machine");
         }
+        for (final Deployment cell : cells) {
+            requireNotReplaced(cell);
+        }
         cells.forEach(GitIgnore::protectExisting);
         KnownProjects.remember(cells.getFirst());
         for (final Deployment cell : cells) {
@@ -136,6 +141,23 @@ public final class UpMain extends DeploymentCommand {
         cells.forEach(GitIgnore::protect);
         final ModeWatch watch = new ModeWatch(cells.getFirst());
         return usesSystemd ? install(launchers) : supervise(launchers, watch);
+    }
+
+    /** The tunnel of a replaced machine has its replacement's key, and would take that machine's traffic. */
+    private void requireNotReplaced(Deployment cell) throws IOException {
+        for (final DeployedProcess member : cell.all(ProcessKind.MEMBER)) {
+            if (member.isLocal() && Files.exists(cell.dataDirOf(member).resolve(Incarnations.FILE_NAME))) {
+                final String refusal = Incarnations.refusal(NodeConfig.load(cell.file(), List.of("id=" + member.id())))
+                        .orElse(null);
+                if (refusal != null) {
+                    final LocalTunnel tunnel = LocalTunnel.of(cell, machine).orElse(null);
+                    if (tunnel != null) {
+                        tunnel.stop(usesSystemd, this::print);
+                    }
+                    throw new IOException(refusal);
+                }
+            }
+        }
     }
 
     private void requireStartable(Deployment cell) throws IOException {

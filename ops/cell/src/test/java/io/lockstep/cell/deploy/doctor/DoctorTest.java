@@ -123,7 +123,7 @@ final class DoctorTest {
         settings.put("node", "another");
         final List<DeployedProcess> members = deployment.all(ProcessKind.MEMBER);
         final Health ready = new Health(Health.State.READY, List.of());
-        final Profile foreign = new Profile(0, 2, true, 0, "forced", List.of(), List.of(), 0);
+        final Profile foreign = new Profile(0, 2, true, 0, "forced", List.of(), List.of(), 0, List.of());
         final Findings findings = new Findings();
         final CellChecks checks = new CellChecks(
                 deployment,
