@@ -76,12 +76,12 @@ public record LocalTunnel(TunnelFiles files, int machine) {
                 "this is machine " + machine + ", at " + TunnelFiles.address(machine) + " in the WireGuard tunnel");
     }
 
-    /** Ubuntu's AppArmor profile lets wg-quick read only the system's directory. */
+    /** Ubuntu's AppArmor profile lets wg-quick read only the system's directory. A sudo rule that allows no copy keeps working. */
     void startFromCopy(Path directory, Shell shell) throws IOException {
         final Path source = files.file(machine);
         final String target = directory.resolve(source.getFileName()).toString();
-        require(shell, asRoot("install", "-D", "-m", "600", source.toString(), target));
-        require(shell, List.of("wg-quick", "up", target));
+        final Shell.Result copy = shell.run(asRoot("install", "-D", "-m", "600", source.toString(), target));
+        require(shell, List.of("wg-quick", "up", copy.exitCode() == 0 ? target : source.toString()));
     }
 
     private static List<String> asRoot(String... command) {
@@ -98,10 +98,13 @@ public record LocalTunnel(TunnelFiles files, int machine) {
 
     public void stop(boolean usesSystemd, Consumer<String> lines) {
         try {
-            SHELL.require(
-                    usesSystemd
-                            ? List.of("systemctl", "disable", "--now", unit(machine))
-                            : List.of("wg-quick", "down", TunnelFiles.interfaceName(machine)));
+            if (usesSystemd) {
+                SHELL.require(List.of("systemctl", "disable", "--now", unit(machine)));
+            } else if (SHELL.run(List.of("wg-quick", "down", TunnelFiles.interfaceName(machine)))
+                            .exitCode()
+                    != 0) {
+                SHELL.require(List.of("wg-quick", "down", files.file(machine).toString())); // it has no copy
+            }
             lines.accept("stopped the tunnel again");
         } catch (IOException e) {
             lines.accept("cannot stop the tunnel: " + e.getMessage());

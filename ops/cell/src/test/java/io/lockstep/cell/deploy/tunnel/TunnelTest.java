@@ -67,6 +67,21 @@ final class TunnelTest {
     }
 
     @Test
+    void shouldStartFromTheOriginalIfTheCopyIsNotPermitted() throws IOException {
+        final TunnelFiles files = new TunnelFiles(directory);
+        files.create(HOSTS);
+        final List<List<String>> commands = new ArrayList<>();
+
+        new LocalTunnel(files, 2).startFromCopy(directory.resolve("etc"), command -> {
+            commands.add(command);
+            return new Shell.Result(command.contains("install") ? 1 : 0, "");
+        });
+
+        assertThat(commands.getLast())
+                .containsExactly("wg-quick", "up", files.file(2).toString());
+    }
+
+    @Test
     void shouldInstallAServiceButNoAddedCommand() throws IOException {
         final TunnelFiles files = new TunnelFiles(directory);
         files.create(HOSTS);
