@@ -21,7 +21,6 @@ import io.lockstep.simulation.world.SimulatedStrategies;
 import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.simulation.world.World;
-import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.IdleShards;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
@@ -97,7 +96,8 @@ final class EntryWatch {
                 retired -> requestedLeverage
                         .keySet()
                         .removeIf(id -> retired.scopeKind() == Scope.STRATEGY && retired.scopeId() == id));
-        if (!step.state().levels().has(Behaviour.OWNED_MONEY)) {
+        if (!step.isChecked()) {
+            firstCheckedOrderId = step.state().orders().nextOrderId();
         } else {
             step.onOutputs(new ProposalRejectedDecoder(), rejection -> checkRejection(rejection, step));
             step.onOutputs(new FillAppliedDecoder(), fill -> checkLeverage(fill, step.state()));
