@@ -291,10 +291,14 @@ public final class Instrument {
     }
 
     /** Only a dated future has an expiry before its delisting is announced. */
+    public boolean isDelisting() {
+        return expiryNs() != 0 && !kind().isDated();
+    }
+
     public boolean rejectsEntries(Levels levels) {
         return kind().isDated()
                 ? hasUnreadableRules() && levels.has(Behaviour.UNREADABLE_RULES)
-                : expiryNs() != 0 && levels.has(Behaviour.VENUE_EVENTS);
+                : isDelisting() && levels.has(Behaviour.VENUE_EVENTS);
     }
 
     public String symbol() {
