@@ -186,16 +186,7 @@ final class CellCommands {
 
             final List<String> plan = new CellChanges(commands, cell).plan(prune, startsStopped);
             plan.addAll(listed.changes());
-            plan.forEach(line -> call.out().println("to change: " + line));
-            listed.notes().forEach(line -> call.out().println("note: " + line));
-            if (file != null && !ifNew) {
-                UnappliedEdits.of(Deployment.load(file))
-                        .forEach(line -> call.out().println("warning: " + line));
-                new AppliedDeployment(Deployment.load(file), call.config())
-                        .conflict()
-                        .ifPresent(line -> call.out().println("warning: " + line));
-            }
-            call.out().flush();
+            preview(call, plan, listed, file);
             if (isDryRun) {
                 warn(call, Coverage::gaps);
                 if (file != null) {
@@ -235,6 +226,20 @@ final class CellCommands {
                     new AppliedDeployment(Deployment.load(file), call.config()).store(call.out()::println);
                 }
             }
+        }
+
+        private void preview(Dispatch.Call call, List<String> plan, ListedStrategies.Plan listed, @Nullable Path file)
+                throws IOException {
+            plan.forEach(line -> call.out().println("to change: " + line));
+            listed.notes().forEach(line -> call.out().println("note: " + line));
+            if (file != null && !ifNew) {
+                UnappliedEdits.of(Deployment.load(file))
+                        .forEach(line -> call.out().println("warning: " + line));
+                new AppliedDeployment(Deployment.load(file), call.config())
+                        .conflict()
+                        .ifPresent(line -> call.out().println("warning: " + line));
+            }
+            call.out().flush();
         }
 
         private Set<Integer> refused(Dispatch.Call call, CellConfig cell) {

@@ -1,6 +1,7 @@
 package io.lockstep.gatewayegress.venue.binance;
 
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -109,16 +110,35 @@ final class FixtureOracle {
         final String stop = "stop=Stop[side=%s, quantity=%s, triggerPrice=%s]"
                 .formatted(order.optString("side"), order.optString("origQty"), trigger);
         return new BigDecimal(trigger).signum() == 0
-                ? order(order)
-                : order(order).replace("stop=null", stop);
+                ? withoutTraded(order)
+                : withoutTraded(order).replace("stop=null", stop);
     }
 
     private static String order(JSONObject order) {
+        return withoutTraded(order).replace("traded=null", "traded=" + traded(order));
+    }
+
+    private static String withoutTraded(JSONObject order) {
         return order(
                 order.getString("clientOrderId"),
                 order.getLong("orderId"),
                 order.getString("status"),
                 order.optString("executedQty", ""));
+    }
+
+    /** Only the response to a query has the order's times. */
+    private static String traded(JSONObject order) {
+        final String quantity = order.optString("executedQty", "");
+        if (!quantity.matches(".*[1-9].*") || !order.has("time")) {
+            return "null";
+        }
+        final BigDecimal price = order.has("avgPrice")
+                ? new BigDecimal(order.getString("avgPrice"))
+                : new BigDecimal(order.getString("cummulativeQuoteQty"))
+                        .divide(new BigDecimal(quantity), MathContext.DECIMAL64);
+        return "Traded[side=%s, quantity=%s, averagePrice=%s, createdNs=%d000000, updatedNs=%d000000]"
+                .formatted(
+                        order.getString("side"), quantity, price, order.getLong("time"), order.getLong("updateTime"));
     }
 
     private static String order(String clientOrderId, long orderId, String status, String executed) {
@@ -128,7 +148,7 @@ final class FixtureOracle {
                                 || (!"OPEN".equals(String.valueOf(STATUS.get(status))) && executed.matches(".*[1-9].*"))
                         ? executed
                         : "")
-                + ", stop=null]";
+                + ", stop=null, traded=null]";
     }
 
     private static String origin(String clientOrderId) {
