@@ -47,7 +47,7 @@ public final class LeaderClockWatch implements AutoCloseable {
         }
     }
 
-    /** Of those whose clock differs from this member's, and that could elect another leader. */
+    /** The clocks of the followers that differ from this member's clock. */
     private List<ClockOffset> followerClocks() {
         try (StatusClient http = new StatusClient(Duration.ofSeconds(1))) {
             return IntStream.range(0, cluster.members().size())

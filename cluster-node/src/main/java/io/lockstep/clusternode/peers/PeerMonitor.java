@@ -47,7 +47,7 @@ public final class PeerMonitor implements AutoCloseable {
     private static final long PEER_POLL_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long ALL_MEMBERS = -1;
 
-    /** What an election needs, and as much again for the log that follows it. */
+    /** Twice the disk space for an election, so that the log can grow afterwards. */
     private static final long MIN_FREE_BYTES = 2 * Node.LEAST_SPACE;
 
     private final NodeConfig config;
@@ -272,7 +272,7 @@ public final class PeerMonitor implements AutoCloseable {
                 .toList();
     }
 
-    /** What would keep this member from taking part in an election, or from leading. */
+    /** The faults that prevent this member from voting or leading. */
     public Takeover takeover(long freeBytes) {
         final List<Takeover.Fault> faults = new ArrayList<>();
         if (freeBytes < MIN_FREE_BYTES) {

@@ -46,7 +46,7 @@ final class Replicas {
                 .toList();
     }
 
-    /** What would keep a process from taking over, even if it is healthy. */
+    /** A fault that prevents a healthy process from taking over. */
     Optional<Takeover.Fault> dormantFault(ProcessReport report) {
         return report.clockFault(members)
                 .or(() -> report.takeover().faults().stream().findFirst())
