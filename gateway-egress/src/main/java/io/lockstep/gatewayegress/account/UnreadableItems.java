@@ -264,8 +264,9 @@ final class UnreadableItems implements Skipping.Listener {
                 + switch (item.kind()) {
                     case FILL ->
                         booked.contains(item.symbol())
-                                ? ". It is booked, so stops cover it. An unreadable fee counts as 0, and an unreadable price as the order's average"
-                                : ". It is not booked yet, so " + AccountWatch.NO_STOP
+                                ? ". It is booked, so stops cover it. An unreadable price counts as the order's average."
+                                        + " An unreadable fee counts as 0, or for a spot purchase as 1% of the coins"
+                                : ". It may not be booked yet, so " + AccountWatch.NO_STOP
                                         + ": compare the position with the exchange's, and close the difference there or set a stop there";
                     case INSTRUMENT -> ". Exits may fail too: check the position and its backstop at the exchange";
                     default -> "";

@@ -1,20 +1,31 @@
 package io.lockstep.gatewayegress.venue;
 
+import io.lockstep.codecs.log.Side;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import io.lockstep.statemachine.engine.order.ExecutionReport;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * The readable part of an unreadable listed fill. That includes at least its trade id, by which the engine detects duplicates.
  *
  * @param trade an unreadable price, quantity, fee or time is 0
  */
-public record DamagedFill(String symbol, VenueTrade trade) {
+public record DamagedFill(String symbol, VenueTrade trade, boolean hasFee) {
+    /**
+     * The share of a spot purchase that counts as its fee if that is unreadable. It exceeds every usual fee, because a venue rejects a
+     * stop for more coins than the wallet holds.
+     */
+    private static final BigDecimal ASSUMED_FEE = new BigDecimal("0.01");
+
+    private static final Pattern FEE_FIELD = Pattern.compile("fee|commission", Pattern.CASE_INSENSITIVE);
+
     /** A valid price or quantity that is read as 0. */
     public static final String NO_AMOUNT = "0." + "0".repeat(29) + "1";
 
@@ -53,7 +64,8 @@ public record DamagedFill(String symbol, VenueTrade trade) {
                     replaced.put(blank.getKey(), blank.getValue());
                 }
             }
-            return new Found(cause, new DamagedFill(shard.symbol(), reader.read(json.with(p, replaced), p)));
+            final boolean hasFee = replaced.keySet().stream().noneMatch(FEE_FIELD.asPredicate());
+            return new Found(cause, new DamagedFill(shard.symbol(), reader.read(json.with(p, replaced), p), hasFee));
         } catch (IOException _) {
             return cause;
         }
@@ -71,6 +83,10 @@ public record DamagedFill(String symbol, VenueTrade trade) {
     /** Takes what is missing from the order's report. */
     public VenueTrade complete(VenueShard shard, VenueOrder order, VenueOrder.Traded traded, BigDecimal lots) {
         final BigDecimal averageTicks = traded.averagePrice().movePointLeft(shard.priceExponent());
+        final boolean mayHavePaidCoins = !hasFee
+                && shard.isSpot()
+                && traded.side() == Side.BUY
+                && (trade.feeAsset().isEmpty() || trade.feeAsset().equals(shard.baseAsset()));
         return new VenueTrade(
                 order.clientOrderId(),
                 order.venueOrderId(),
@@ -78,8 +94,8 @@ public record DamagedFill(String symbol, VenueTrade trade) {
                 traded.side(),
                 trade.priceTicks() > 0 ? trade.priceTicks() : Math.round(averageTicks.doubleValue()),
                 lots.longValue(),
-                trade.feeUnits(),
-                trade.feeAsset(),
+                mayHavePaidCoins ? assumedFeeUnits(shard, lots) : trade.feeUnits(),
+                mayHavePaidCoins ? shard.baseAsset() : trade.feeAsset(),
                 trade.isMaker(),
                 trade.venueTimeNs() > 0 ? trade.venueTimeNs() : traded.updatedNs(),
                 order.origin(),
@@ -87,5 +103,12 @@ public record DamagedFill(String symbol, VenueTrade trade) {
                 lots.remainder(BigDecimal.ONE)
                         .movePointRight(ExecutionReport.FRACTION_DIGITS)
                         .longValue());
+    }
+
+    private static long assumedFeeUnits(VenueShard shard, BigDecimal lots) {
+        return lots.multiply(ASSUMED_FEE)
+                .movePointRight(shard.quantityExponent() + 8)
+                .setScale(0, RoundingMode.CEILING)
+                .longValue();
     }
 }

@@ -476,7 +476,9 @@ final class UnreadableItemsTest {
             }
 
             final boolean isAnonymous = TRADE_IDS.contains(field);
-            final long fee = FEES.contains(field) && !rig.bookedFills.containsValue(intact) ? 0 : intact.feeUnits();
+            final long assumedFee = VenueRegistry.isSpot(market) ? 2 * COIN_LOTS / 100 : 0;
+            final long fee =
+                    FEES.contains(field) && !rig.bookedFills.containsValue(intact) ? assumedFee : intact.feeUnits();
             final var fill = new PaperRig.Fill(order.orderId(), Side.BUY, 2 * COIN_LOTS, PRICE_TICKS + 1, fee);
             assertThat(rig.bookedFills.values()).as(field).hasSize(isAnonymous ? 0 : 1);
             assertThat(warnsOfNoStop()).as(field).isEqualTo(isAnonymous);

@@ -56,6 +56,7 @@ final class MonthGateway {
         final Venue market = Venue.valueOf(exchange.market.name());
         final VenueWire.Opener opener = listener -> {
             wires.add(ModelledWire.reliable(exchange.handlers, time, new SplittableRandom(id), listener));
+            wires.getLast().damage = text -> exchange.damage.apply(text);
             return wires.getLast();
         };
         final SessionSettings settings = new SessionSettings(market, 1, 2 * SECOND, SECOND / 2, true, false);

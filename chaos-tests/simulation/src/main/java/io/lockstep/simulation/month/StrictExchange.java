@@ -34,6 +34,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -69,6 +70,10 @@ public final class StrictExchange {
     private final VirtualTime time;
     private final Mailbox mailbox = new Mailbox(MAILBOX);
     private long sequence;
+
+    /** Applies to every response and event on the way to a gateway. */
+    public UnaryOperator<String> damage = UnaryOperator.identity();
+
     private final Map<Integer, Long> bestLots = new HashMap<>();
 
     StrictExchange(VirtualTime time, Venue market, int symbols, long responseNs) {

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** The wire of one session, to the modelled venue. The gateway dies here when it is its time. */
@@ -40,6 +41,9 @@ public final class ModelledWire implements VenueWire {
     private final Map<Channel, VenueConnection> channels = new EnumMap<>(Channel.class);
     private final List<VenueConnection> requests = new ArrayList<>();
     private final Set<String> placed = new HashSet<>();
+
+    /** Applies to every response and event. */
+    public UnaryOperator<String> damage = UnaryOperator.identity();
 
     /** A wire without partitions or fail points. */
     public static ModelledWire reliable(
@@ -158,7 +162,7 @@ public final class ModelledWire implements VenueWire {
                 pathAndQuery,
                 headers,
                 body,
-                new RestListener(requestId, answer -> {
+                new RestListener(requestId, damage, answer -> {
                     session.onRest(clockNs.getAsLong(), requestId, answer);
                     if (isOfTrades) {
                         points.at(FailPoint.AFTER_TRADES);
@@ -215,7 +219,7 @@ public final class ModelledWire implements VenueWire {
             if (isOfOrder) {
                 points.at(FailPoint.BEFORE_ANSWER);
             }
-            session.onText(clockNs.getAsLong(), channel, text);
+            session.onText(clockNs.getAsLong(), channel, damage.apply(text));
             if (isOfOrder) {
                 points.at(FailPoint.AFTER_ANSWER);
             }
@@ -242,7 +246,8 @@ public final class ModelledWire implements VenueWire {
         void onAnswer(RestAnswer answer);
     }
 
-    private record RestListener(long requestId, Then then) implements VenueConnection.Listener {
+    private record RestListener(long requestId, UnaryOperator<String> damage, Then then)
+            implements VenueConnection.Listener {
         @Override
         public void onOpened() {}
 
@@ -258,7 +263,7 @@ public final class ModelledWire implements VenueWire {
                     answer.status().code(),
                     answer.headers().getInt("X-MBX-USED-WEIGHT-1M", -1),
                     answer.headers().getInt("Retry-After", -1),
-                    answer.content().toString(StandardCharsets.UTF_8)));
+                    damage.apply(answer.content().toString(StandardCharsets.UTF_8))));
         }
 
         @Override

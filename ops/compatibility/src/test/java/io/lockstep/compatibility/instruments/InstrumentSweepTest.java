@@ -178,7 +178,7 @@ final class InstrumentSweepTest {
                         .containsExactly(new InstrumentKey(0, entry.venue(), entry.symbol())));
     }
 
-    private static List<FeedInstrument> read(Venue venue, String body, List<InstrumentKey> keys, Refusals refusals)
+    static List<FeedInstrument> read(Venue venue, String body, List<InstrumentKey> keys, Refusals refusals)
             throws IOException {
         final byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
         final byte[] lastPage = "{\"retCode\":0}".getBytes(StandardCharsets.UTF_8);

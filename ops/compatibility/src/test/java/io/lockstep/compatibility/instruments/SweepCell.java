@@ -42,10 +42,10 @@ final class SweepCell implements AutoCloseable {
 
     final MonthLog log;
     final Operators operators;
-    private final StrictExchange exchange;
+    final StrictExchange exchange;
     private final VirtualTime time;
     private final ListedEntry entry;
-    private final GatewayPair gateway;
+    final GatewayPair gateway;
     private final MonthLog.Session feed;
     private final MarketDataWriter writer;
     private final MarketFrames toCell;
@@ -146,7 +146,8 @@ final class SweepCell implements AutoCloseable {
         final long untilNs = time.nowNs() + TIMEOUT_NS;
         while (!condition.getAsBoolean()) {
             if (time.nowNs() > untilNs) {
-                throw new AssertionError("timed out waiting for " + what);
+                throw new AssertionError("timed out waiting for " + what + " after\n"
+                        + String.join("\n", story.subList(Math.max(0, story.size() - 20), story.size())));
             }
             time.advance(tickNs);
             gateway.sendRequests();
