@@ -55,7 +55,8 @@ final class FundingWatch {
             double toleranceUnits = 0;
             for (FundingPayments.Paid paid :
                     evidence.world().venue(market).exchange().funding().history()) {
-                if (paid.listing().instrumentId() == market.id()) {
+                if (paid.listing().instrumentId() == market.id()
+                        && evidence.fills().hasFunding(market.id(), paid.timeNs())) {
                     final double perUnit =
                             -paid.ratePpb() / 1e9 * (double) paid.markTicks() / (double) market.ticksPerUsdt();
                     dueUnits += perUnit * (double) unitsAt(owner, paid.timeNs());

@@ -11,8 +11,10 @@ import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.order.PaperTrade;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
@@ -32,7 +34,10 @@ public final class VenueFills {
 
     private record Key(int exchangeIndex, long tradeId) {}
 
+    private record Payment(int instrumentId, long timeNs) {}
+
     private final Markets markets;
+    private final Set<Payment> payments = new HashSet<>();
     private final Map<Key, Fill> fills = new HashMap<>();
     private final Map<ModelledVenue, Long> clockErrorsNs = new HashMap<>();
 
@@ -41,7 +46,11 @@ public final class VenueFills {
         for (ModelledVenue venue : world.venues()) {
             final LongConsumer onTime = timeNs ->
                     clockErrorsNs.merge(venue, Math.abs(timeNs - world.time().nowNs()), Math::max);
-            venue.exchange().funding().listen((_, income, _) -> onTime.accept(income.timeNs()));
+            venue.exchange().funding().listen((_, income, _) -> {
+                onTime.accept(income.timeNs());
+                payments.add(
+                        new Payment(Objects.requireNonNull(income.listing()).instrumentId(), income.timeNs()));
+            });
             venue.exchange().listen(execution -> {
                 final PaperTrade trade = execution.trade();
                 final Listing listing = execution.order().listing();
@@ -84,6 +93,11 @@ public final class VenueFills {
     /** The largest error of a venue's clock at a fill or a funding payment. Its times then need not show the order of events. */
     long clockErrorNs(ModelledVenue venue) {
         return clockErrorsNs.getOrDefault(venue, 0L);
+    }
+
+    /** False if the account had no position at that funding time. */
+    boolean hasFunding(int instrumentId, long timeNs) {
+        return payments.contains(new Payment(instrumentId, timeNs));
     }
 
     public Fill of(FillAppliedDecoder applied) {
