@@ -36,6 +36,7 @@ final class AccountBooks implements HoldingsCheck.Books {
     private @Nullable MissedTransfers missed;
     private @Nullable HistoryMark mark;
     private int leases;
+    private long baselineNs;
 
     /** @param shards the account's, live */
     AccountBooks(
@@ -214,6 +215,28 @@ final class AccountBooks implements HoldingsCheck.Books {
         } else {
             onList.accept(NO_LIST);
         }
+    }
+
+    /** The holdings at the end of a takeover, or settled ones that are reported. */
+    void setBaseline(long nowNs, Holdings holdings) {
+        booked.spotWallets().setBaseline(holdings);
+        baselineNs = nowNs;
+    }
+
+    /** A stream can lose a transfer without a disconnection. So the history is read once before a wallet's change counts as a difference. */
+    @Override
+    public boolean mayLackTransfers(long nowNs, Holdings settled) {
+        if (missed != null
+                && Holdings.assets(shards).stream()
+                        .anyMatch(asset -> booked.spotWallets()
+                                        .unexplainedUnits(asset, settled)
+                                        .signum()
+                                != 0)) {
+            missed.onEventsLost(baselineNs, nowNs);
+            bookings.onBooked(nowNs);
+        }
+        setBaseline(nowNs, settled);
+        return missed().filter(MissedTransfers::hasGap).isPresent();
     }
 
     @Override

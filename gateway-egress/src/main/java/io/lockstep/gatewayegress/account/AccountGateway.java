@@ -436,6 +436,7 @@ public final class AccountGateway implements OutboxListener, VenueSession.Listen
         lostOrders.stopChecking();
         state = State.TRADING;
         takeover.stop();
+        books.setBaseline(nowNs, holdings);
         holdingsCheck.restart(nowNs);
         sender.onReconciled(nowNs);
         while (!held.isEmpty()) {

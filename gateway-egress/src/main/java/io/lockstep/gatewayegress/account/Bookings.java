@@ -22,6 +22,7 @@ final class Bookings {
     private static final Logger LOG = LoggerFactory.getLogger(Bookings.class);
 
     private final FeeWallets feeWallets;
+    private final WalletChanges spotWallets = new WalletChanges();
     private final ReportWriter reports;
     private final AssetRiskGate gate;
     private final GatewayStatistics statistics;
@@ -45,6 +46,10 @@ final class Bookings {
         return funds;
     }
 
+    WalletChanges spotWallets() {
+        return spotWallets;
+    }
+
     void onLease(long nowNs) {
         fills.onLease(nowNs);
         feeWallets.reset();
@@ -55,6 +60,9 @@ final class Bookings {
         if (fills.isNew(id.shardId(), trade)) {
             statistics.filled();
             feeWallets.onNewFill(trade);
+            shards.stream()
+                    .filter(shard -> shard.shardId() == id.shardId() && shard.isSpot())
+                    .forEach(shard -> spotWallets.onSpotFill(shard, trade));
         }
         hasTrades = true;
         count++;
@@ -78,6 +86,7 @@ final class Bookings {
 
     private void transfer(VenueTransfer transfer) {
         feeWallets.onTransfer(transfer);
+        spotWallets.onTransfer(transfer);
         reports.transfer(transfer);
     }
 

@@ -21,6 +21,9 @@ final class HoldingsCheck {
         /** Reads all of them, one shard after another, then calls one of the callbacks. */
         void read(long nowNs, Runnable then, Runnable failed);
 
+        /** Whether settled holdings must wait for another read. */
+        boolean mayLackTransfers(long nowNs, Holdings settled);
+
         int shardCount();
     }
 
@@ -164,13 +167,19 @@ final class HoldingsCheck {
         }
         ask(nowNs, ofRound, second -> {
             if (booked.getAsLong() == bookedBefore && second.isSame(first)) {
-                compared = second;
-                bookedWhenCompared = bookedBefore;
-                sink.onSettled(second, nowNs);
+                settle(nowNs, second);
             } else {
                 sample(first);
             }
         });
+    }
+
+    private void settle(long nowNs, Holdings holdings) {
+        if (!books.mayLackTransfers(nowNs, holdings)) {
+            compared = holdings;
+            bookedWhenCompared = bookedBefore;
+            sink.onSettled(holdings, nowNs);
+        }
     }
 
     private void sample(Holdings holdings) {

@@ -35,6 +35,9 @@ final class MissedTransfers implements BookingReader.Source {
     /** How long a stream may be dead unnoticed, and how far an event's time may be from that in the history. */
     private static final long SLACK_NS = TimeUnit.MINUTES.toNanos(1);
 
+    /** How far back the history is searched for an event that a connected stream has lost. */
+    private static final long LOST_EVENTS_NS = TimeUnit.HOURS.toNanos(1);
+
     /** The history has a low rate limit. */
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(15);
 
@@ -74,6 +77,13 @@ final class MissedTransfers implements BookingReader.Source {
     /** The lease or the connection is new. */
     void onTakeover(long nowNs) {
         generation++;
+        gapEndNs = nowNs;
+    }
+
+    /** The stream may have lost events in this period. */
+    void onEventsLost(long fromNs, long nowNs) {
+        final long untilNs = Math.min(coverage.untilNs, Math.max(fromNs, nowNs - LOST_EVENTS_NS));
+        coverage = new Coverage(coverage.sinceNs, untilNs, coverage.streamed);
         gapEndNs = nowNs;
     }
 
@@ -190,7 +200,7 @@ final class MissedTransfers implements BookingReader.Source {
                 coverage.sinceNs,
                 nowNs,
                 coverage.streamed.stream()
-                        .filter(each -> each.venueTimeNs() >= nowNs - 2 * SLACK_NS)
+                        .filter(each -> each.venueTimeNs() >= nowNs - LOST_EVENTS_NS - 2 * SLACK_NS)
                         .toList());
     }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.faults.Fault;
+import io.lockstep.venue.faults.FaultPlan;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -48,6 +50,48 @@ final class MissedTransfersTest {
             rig.lease();
 
             assertThat(rig.transfers.values()).containsExactly("USDT 500000000", "USDT 500000000", "USDT -200000000");
+        }
+    }
+
+    @Test
+    void shouldBookATransferWhoseEventIsLostBeforeTheWalletIsCompared() throws IOException {
+        try (PaperRig rig = new PaperRig(directory, Venue.BINANCE_SPOT, 1)) {
+            rig.keepsBookmark = true;
+            rig.lease();
+            transfer(rig, 5);
+            rig.run(30);
+            rig.faults.rate(Fault.EVENT_DROPPED, FaultPlan.ALWAYS_PPM);
+            transfer(rig, 5);
+            rig.faults.rate(Fault.EVENT_DROPPED, 0);
+            transfer(rig, -2);
+            rig.reports.clear();
+            rig.run(60);
+
+            assertThat(rig.reports).containsSubsequence("TRANSFER", "USDT 100000800000000");
+            assertThat(rig.reports.subList(0, rig.reports.indexOf("TRANSFER"))).doesNotContain("USDT 100000800000000");
+            assertThat(rig.transfers.values())
+                    .containsExactlyInAnyOrder("USDT 500000000", "USDT 500000000", "USDT -200000000");
+        }
+    }
+
+    @Test
+    void shouldNotReadTheHistoryForChangesThatAreBooked() throws IOException {
+        try (PaperRig rig = new PaperRig(directory, Venue.BINANCE_SPOT, 1)) {
+            rig.keepsBookmark = true;
+            rig.lease();
+            rig.run(30);
+            final List<String> requests = new ArrayList<>();
+            rig.wire.tamper = (target, body) -> {
+                requests.add(target);
+                return body;
+            };
+            rig.place(0, 3 * COIN_LOTS + 1, 0);
+            transfer(rig, 5);
+            rig.place(0, -COIN_LOTS - 7, 0);
+            rig.run(60);
+
+            assertThat(rig.fills).hasSize(2);
+            assertThat(requests).isNotEmpty().noneMatch(target -> target.contains("hisrec"));
         }
     }
 
