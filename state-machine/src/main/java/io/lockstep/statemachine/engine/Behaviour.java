@@ -375,6 +375,10 @@ public enum Behaviour {
             11,
             "An account's bookmark lists the latest funding payments as well as the transfers.",
             "A gateway that took over could book one of the rows that share an id twice, and miss another."),
+    HOLDER_TRANSFERS(
+            11,
+            "While a gateway holds an account's lease, a transfer that another gateway reports is rejected.",
+            "The former holder's late report of a transfer at Binance spot was booked twice, because the new holder had read it under another id."),
     COMPLETE_EXITS(
             11,
             "A close of a whole shard also takes what a cancelled entry still fills. A trade that another owner ends stays closed, even if its own close had begun or it was below the minimum order. A limit target waits in the engine if a farther one leaves it less than the minimum order.",

@@ -168,10 +168,22 @@ final class GatewayHandler implements GatewayInputs {
 
     @Override
     public RejectReason onTransfer(
-            int accountId, long transactionId, long amountUnits, long assetHead, int assetTail, long venueTimeNs) {
+            long sessionId,
+            int accountId,
+            long epoch,
+            long transactionId,
+            long amountUnits,
+            long assetHead,
+            int assetTail,
+            long venueTimeNs) {
         final Account account = accounts.find(accountId);
         if (account == null) {
             return RejectReason.UNKNOWN_ACCOUNT;
+        }
+        if (account.isLeased()
+                && !leases.isHolder(account, sessionId, epoch)
+                && levels.has(Behaviour.HOLDER_TRANSFERS)) {
+            return RejectReason.NOT_LEASE_HOLDER;
         }
         return reconciliation.onTransfer(account, transactionId, amountUnits, assetHead, assetTail, venueTimeNs);
     }

@@ -36,7 +36,14 @@ public interface GatewayInputs {
 
     /** A deposit, a withdrawal, or a transfer between accounts. An asset's name comes as its first eight bytes and the rest. */
     RejectReason onTransfer(
-            int accountId, long transactionId, long amountUnits, long assetHead, int assetTail, long venueTimeNs);
+            long sessionId,
+            int accountId,
+            long epoch,
+            long transactionId,
+            long amountUnits,
+            long assetHead,
+            int assetTail,
+            long venueTimeNs);
 
     /**
      * What the venue says the account holds.

@@ -95,7 +95,7 @@ final class GatewayDispatcher {
             case TransferReportDecoder.TEMPLATE_ID ->
                 blockLength < TransferReportDecoder.BLOCK_LENGTH
                         ? RejectReason.MALFORMED
-                        : onTransfer(transfer.wrap(buffer, body, blockLength, version), buffer, body);
+                        : onTransfer(sessionId, transfer.wrap(buffer, body, blockLength, version), buffer, body);
             case BalanceReportDecoder.TEMPLATE_ID ->
                 blockLength < BalanceReportDecoder.BLOCK_LENGTH
                         ? RejectReason.MALFORMED
@@ -192,10 +192,12 @@ final class GatewayDispatcher {
                 message.shardId(), message.transactionId(), message.amountUnits(), message.venueTimeNs());
     }
 
-    private RejectReason onTransfer(TransferReportDecoder message, DirectBuffer buffer, int body) {
+    private RejectReason onTransfer(long sessionId, TransferReportDecoder message, DirectBuffer buffer, int body) {
         final int asset = body + TransferReportDecoder.assetEncodingOffset();
         return inputs.onTransfer(
+                sessionId,
                 message.accountId(),
+                message.epoch(),
                 message.transactionId(),
                 message.amountUnits(),
                 AssetBytes.head(buffer, asset),

@@ -95,6 +95,7 @@ final class StoryBooks {
                         log.begin(log.transferReport)
                                 .venueTimeNs(option(w, "atMs", 0) * 1_000_000L)
                                 .accountId(id)
+                                .epoch(world.host().state().accounts().get(id).epoch())
                                 .transactionId(Long.parseLong(w[2]))
                                 .amountUnits(Decimals.parse(w[3], -8))
                                 .asset(w[4]);

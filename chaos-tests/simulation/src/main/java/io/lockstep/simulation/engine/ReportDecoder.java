@@ -157,7 +157,8 @@ final class ReportDecoder {
             case FillIdsReportDecoder.TEMPLATE_ID -> new Input.FillIds();
             case TransferReportDecoder.TEMPLATE_ID -> {
                 final TransferReportDecoder m = decoder.of(transfer, buffer);
-                yield new Input.Transfer(m.accountId(), m.transactionId(), m.asset(), m.amountUnits(), m.venueTimeNs());
+                yield new Input.Transfer(
+                        m.accountId(), m.epoch(), m.transactionId(), m.asset(), m.amountUnits(), m.venueTimeNs());
             }
             case BalanceReportDecoder.TEMPLATE_ID -> {
                 final BalanceReportDecoder m = decoder.of(balance, buffer);

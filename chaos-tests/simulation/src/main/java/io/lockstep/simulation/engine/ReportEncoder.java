@@ -171,7 +171,7 @@ final class ReportEncoder {
             case Input.Transfer m ->
                 encoder.begin(new TransferReportEncoder())
                         .accountId(m.account())
-                        .epoch(0)
+                        .epoch(m.epoch())
                         .transactionId(m.transaction())
                         .amountUnits(m.amount())
                         .venueTimeNs(m.venueNs())

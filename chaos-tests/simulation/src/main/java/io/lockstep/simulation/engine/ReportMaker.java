@@ -184,6 +184,7 @@ final class ReportMaker {
             case 1 ->
                 new Input.Transfer(
                         account,
+                        model.world().accounts.get(account) instanceof ModelAccount known ? known.epoch : 1,
                         transaction(),
                         asset,
                         chance.isWild() && chance.oneIn(12)

@@ -211,7 +211,8 @@ public sealed interface Input {
 
     record Funding(int shard, long transaction, long amount, long venueNs) implements OfGateway {}
 
-    record Transfer(int account, long transaction, String asset, long amount, long venueNs) implements OfGateway {}
+    record Transfer(int account, long epoch, long transaction, String asset, long amount, long venueNs)
+            implements OfGateway {}
 
     record FillIds() implements OfGateway {}
 

@@ -271,7 +271,7 @@ public final class Model {
             case Input.SpotFunds report -> ModelWallets.report(world, session, report);
             case Input.Funding funding -> reports.funding(funding);
             case Input.FillIds _ -> RejectReason.NONE;
-            case Input.Transfer transfer -> reports.transfer(transfer);
+            case Input.Transfer transfer -> reports.transfer(session, transfer);
             case Input.Balance balance -> reconciliation.balance(session, balance);
             case Input.PositionTold position -> reconciliation.position(session, position);
             case Input.Sample sample -> reconciliation.sample(session, sample);

@@ -228,10 +228,13 @@ final class ModelReports {
                 .orElse(named);
     }
 
-    RejectReason transfer(Input.Transfer transfer) {
+    RejectReason transfer(int session, Input.Transfer transfer) {
         final ModelAccount account = world.accounts.get(transfer.account());
         if (account == null) {
             return RejectReason.UNKNOWN_ACCOUNT;
+        }
+        if (account.isLeased() && !account.isHeldBy(session, transfer.epoch())) {
+            return RejectReason.NOT_LEASE_HOLDER;
         }
         final LedgerKey capital = new LedgerKey(LedgerKind.CAPITAL, account.id, transfer.asset());
         return book(account, transfer.transaction(), transfer.amount(), transfer.venueNs(), capital, transfer.asset());
