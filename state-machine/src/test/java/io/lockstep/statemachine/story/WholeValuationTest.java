@@ -110,6 +110,21 @@ final class WholeValuationTest {
     }
 
     @Test
+    void shouldNotBeginABasisWithTheLastPriceOfAFailedFeed() {
+        run("pair manual | targetLots=0 slices=1 makerForNs=0ms; time +1s; " + prices(0, 10_000) + prices(1, 10_000));
+        run("submit 1 BUY 10@10000; fill 1/EA-1 10@10000 trade=1 shard=1; feed 1 STALE; time +1s");
+        tick(prices(0, 11_000));
+        run("start 1; set 1 targetLots 10");
+        limit("strategy operators");
+        for (int second = 0; second < 7; second++) {
+            tick(prices(0, 10_000));
+        }
+
+        assertThat(state().books().find(1).reportedTicks()).isEqualTo(10_000);
+        assertThat(halts()).isEmpty();
+    }
+
+    @Test
     void shouldValueALegWhosePartnerIsSilentTooByAThirdLeg() {
         open();
         run("instrument 2 OKX_SPOT BTCUSDT; shard 2 2 2; limits 2; feed 2 SYNCED; lease 2 7; renew 0 1 0; lease 1 7; "
