@@ -37,7 +37,7 @@ final class IdentityTest {
             survivor.start();
             for (MemberUnderTest member : empty) {
                 assertThatThrownBy(member::start)
-                        .hasMessageContainingAll("member 0 has the cell's log", "lockstep replace");
+                        .hasMessageContainingAll("member 0 (", ") has the cell's log", "lockstep replace");
             }
 
             // With the survivor down and no setting, they cannot be told apart from a new installation.

@@ -26,7 +26,7 @@ public record Comparison(Profile own, Principals principals, Map<Integer, Profil
                 peers.values().stream().filter(own::isOfAnotherCellThan).toList();
         if (foreign.size() >= (isJoined ? majority() : 1)) {
             return Optional.of(
-                    "member " + foreign.getFirst().id() + " belongs to another cell ("
+                    name(foreign.getFirst().id()) + " belongs to another cell ("
                             + CellIdentity.format(foreign.getFirst().cellIdentity()) + ") than this member ("
                             + CellIdentity.format(own.cellIdentity())
                             + "). Members that start on empty data directories create a new"
@@ -34,7 +34,7 @@ public record Comparison(Profile own, Principals principals, Map<Integer, Profil
         }
         for (Profile peer : peers.values()) {
             if (!isJoined && provesLostLog(peer)) {
-                return Optional.of(emptyDirectory(own.id(), "member " + peer.id() + " has the cell's log"));
+                return Optional.of(emptyDirectory(own.id(), name(peer.id()) + " has the cell's log"));
             }
             final Optional<String> replaced = Incarnations.refusal(own.id(), own.incarnations(), peer);
             if (own.hasLog() && Incarnations.isSameCell(own, peer) && replaced.isPresent()) {
@@ -88,7 +88,7 @@ public record Comparison(Profile own, Principals principals, Map<Integer, Profil
     public List<String> differences() {
         final List<String> found = new ArrayList<>();
         peers.forEach((position, peer) -> {
-            final String name = "member " + position;
+            final String name = name(position);
             if (own.isOfAnotherCellThan(peer)) {
                 found.add(name + " belongs to another cell (" + CellIdentity.format(peer.cellIdentity()) + ")");
             }
@@ -105,9 +105,9 @@ public record Comparison(Profile own, Principals principals, Map<Integer, Profil
                     .distinct()
                     .toList();
             if (!names.isEmpty()) {
-                found.add(name + "'s principals file lacks this member's secrets for " + names);
+                found.add("the principals file of " + name + " lacks this member's secrets for " + names);
             } else if (!own.secrets().containsAll(peer.secrets())) {
-                found.add(name + "'s principals file has secrets that this member's lacks");
+                found.add("the principals file of " + name + " has secrets that this member's lacks");
             }
         });
         return found;
@@ -135,6 +135,12 @@ public record Comparison(Profile own, Principals principals, Map<Integer, Profil
         }
         return "a majority responds and has the same settings, so this member is probably replaying or fetching the log. If"
                 + " commitPosition in its /status does not grow, see ops/runbooks/damaged-log.md";
+    }
+
+    /** A peer of another cell can have any id. */
+    private String name(int id) {
+        return "member " + id
+                + (id >= 0 && id < own.members().size() ? " (" + own.members().get(id) + ")" : "");
     }
 
     private int majority() {

@@ -112,12 +112,16 @@ public final class PeerStatusClient {
                 troubles.add("member " + id + " does not respond at " + page(id)
                         + " (start it, or check its setting http-host)");
             } else if (!other.leads() && other.role != MemberStatus.Role.FOLLOWER) {
-                troubles.add("member " + id + " has not joined the cluster yet");
+                troubles.add(name(id) + " has not joined the cluster yet");
             } else if (leader != null && (other.term != leader.term || other.position <= leader.commitPosition)) {
-                troubles.add("member " + id + " is stuck at position " + other.position);
+                troubles.add(name(id) + " is stuck at position " + other.position);
             }
         }
         return troubles;
+    }
+
+    public String name(int id) {
+        return "member " + id + " on " + cluster.host(id);
     }
 
     private String page(int id) {

@@ -67,7 +67,7 @@ final class ComparisonTest {
                 new Comparison(running(0, CELL), principals(), Map.of(1, running(1, CELL), 2, running(2, 8)));
         assertThat(one.refusal(true)).isEmpty();
         assertThat(one.refusal(false)).isPresent();
-        assertThat(one.differences()).containsExactly("member 2 belongs to another cell (0000000000000008)");
+        assertThat(one.differences()).containsExactly("member 2 (c:1) belongs to another cell (0000000000000008)");
         assertThat(new Comparison(running(0, CELL), principals(), Map.of(1, running(1, 8), 2, running(2, 8)))
                         .refusal(true))
                 .isPresent();
@@ -80,7 +80,7 @@ final class ComparisonTest {
         final Comparison comparison = new Comparison(running(0, CELL), principals(), before);
         assertThat(comparison.refusal(false)).isEmpty();
         assertThat(comparison.differences())
-                .contains("member 1's principals file lacks this member's secrets for [operator]");
+                .contains("the principals file of member 1 (b:1) lacks this member's secrets for [operator]");
     }
 
     @Test
@@ -108,7 +108,7 @@ final class ComparisonTest {
         assertThat(new Comparison(own, principals(), Map.of()).likelyCause()).contains("no majority", "[b:1, c:1]");
         assertThat(new Comparison(own, principals(), Map.of(1, profile(1, CELL, true, -1, MEMBERS.reversed())))
                         .likelyCause())
-                .contains("member 1 has members = [c:1, b:1, a:1]");
+                .contains("member 1 (b:1) has members = [c:1, b:1, a:1]");
         assertThat(new Comparison(own, principals(), Map.of(1, running(1, CELL))).likelyCause())
                 .contains("replaying");
     }

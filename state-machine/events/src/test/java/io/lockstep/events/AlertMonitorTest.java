@@ -136,8 +136,11 @@ final class AlertMonitorTest {
     private List<Notification> notifications(MonitorState start, Set<Integer> disconnected) {
         final List<Notification> all = new ArrayList<>();
         final Cursor cursor = start.cursor();
+        final AlertMonitor monitor =
+                new AlertMonitor(Thresholds.DEFAULT, start, () -> disconnected, (found, _) -> all.addAll(found));
+        monitor.setMembers(List.of("a:1", "b:1", "c:1"));
         log.replay(
-                new AlertMonitor(Thresholds.DEFAULT, start, () -> disconnected, (found, _) -> all.addAll(found)),
+                monitor,
                 cursor == null ? StreamStart.BEGINNING : start.streamStart(),
                 cursor == null ? 0 : cursor.position() / 500 * 500);
         return all;
@@ -343,6 +346,10 @@ final class AlertMonitorTest {
                         "3 RESOLVED CRITICAL Trading is reduce-only: most members are low on disk space",
                         "3 RESOLVED CRITICAL The disk of member 0 is nearly full",
                         "3 EVENT WARNING Member 1 was elected leader");
+        assertThat(notifications(FROM_BEGINNING, Set.of()))
+                .extracting(Notification::text)
+                .anyMatch(text -> text.endsWith("the disk. Member 0 runs at a:1."))
+                .anyMatch(text -> text.endsWith("running. Member 1 runs at b:1."));
     }
 
     @Test

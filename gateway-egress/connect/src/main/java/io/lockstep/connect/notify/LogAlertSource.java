@@ -42,7 +42,7 @@ final class LogAlertSource implements AlertSource {
     private final Thresholds thresholds;
     private final Outbox outbox;
     private final GatewayAlerts accounts = new GatewayAlerts();
-    private final DiskAlerts disks = new DiskAlerts();
+    private final DiskAlerts disks;
     private final StatusPoller<GatewayStatus> gateways;
     private final StatusPoller<ConnectorWatch.Peer> instances;
     private final ConnectorWatch connectors;
@@ -64,6 +64,7 @@ final class LogAlertSource implements AlertSource {
             CellLog log, NotifySettings settings, Outbox outbox, ConnectorWatch connectors, @Nullable Path deployment) {
         redundancy = new RedundancyWatch(deployment);
         restarts = new RestartWatch(log.cluster());
+        disks = new DiskAlerts(log.cluster());
         this.connectors = connectors;
         this.log = log;
         this.outbox = outbox;
@@ -157,6 +158,7 @@ final class LogAlertSource implements AlertSource {
         monitor.setExternal(accounts.addTo(disks.addTo(failingConnectors(now))));
         monitor.setRedundancy(redundancy::conditions);
         monitor.setPlanned(restarts);
+        monitor.setMembers(log.cluster().members());
         current = monitor;
         try {
             final LiveEventStream opened = log.openLive(start.streamStart(), NotifyConnector.NAME);

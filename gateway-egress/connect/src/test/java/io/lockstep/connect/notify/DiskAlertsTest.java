@@ -2,6 +2,7 @@ package io.lockstep.connect.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.status.MemberStatus;
 import io.lockstep.process.status.StatusJson;
 import java.util.List;
@@ -16,10 +17,13 @@ final class DiskAlertsTest {
 
     @Test
     void shouldHoldUntilTheMemberReportsEnoughSpace() {
-        final DiskAlerts disks = new DiskAlerts();
+        final DiskAlerts disks = new DiskAlerts(new ClusterAddress(List.of("a:1", "b:1", "c:1"), "a"));
         disks.update(status(true));
         disks.update(List.of());
-        assertThat(disks.addTo(List.of())).singleElement().asString().contains("member 2 will be full within a month");
+        assertThat(disks.addTo(List.of()))
+                .singleElement()
+                .asString()
+                .contains("member 2 will be full within a month", "the disk of c,");
 
         disks.update(status(false));
         assertThat(disks.addTo(List.of())).isEmpty();

@@ -17,6 +17,11 @@ public record DeployedProcess(ProcessKind kind, int id, HostPort address) {
                 + (kind.hasIdOption() || kind.isIdentifiedByAddress() || kind == ProcessKind.RUNNER ? "-" + id : "");
     }
 
+    /** For messages, such as {@code member-0 on 10.0.0.1}. */
+    public String label() {
+        return name() + " on " + host();
+    }
+
     public String host() {
         return address.host();
     }

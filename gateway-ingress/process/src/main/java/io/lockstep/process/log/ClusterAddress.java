@@ -57,6 +57,10 @@ public record ClusterAddress(List<String> members, String egressHost, long cellI
         return endpoint(memberId, STATUS);
     }
 
+    public String host(int memberId) {
+        return HostPort.parse("members", members.get(memberId)).host();
+    }
+
     private String endpoint(int memberId, int offset) {
         return HostPort.parse("members", members.get(memberId)).plus(offset).toString();
     }

@@ -56,7 +56,7 @@ public record ProcessReport(
     }
 
     String label() {
-        return process.name() + " on " + process.host();
+        return process.label();
     }
 
     /** A clock is wrong if it differs from those of most other members, because orders carry the leader's time. */

@@ -70,6 +70,7 @@ public final class AlertMonitor implements EventListener {
     private long checkedSecond;
     private boolean hasGap;
     private volatile String openPositions = "";
+    private volatile List<String> members = List.of();
     private volatile List<Alert> external = List.of();
     private volatile UnaryOperator<List<Alert>> redundancy = UnaryOperator.identity();
 
@@ -179,7 +180,8 @@ public final class AlertMonitor implements EventListener {
             if (event instanceof Fill fill) {
                 out.add(rules().events().fill(fill).toNotification(Notification.Status.EVENT, now));
             } else if (event instanceof NewTerm term && term.termId() > 0) {
-                out.add(EventAlerts.election(term).toNotification(Notification.Status.EVENT, now));
+                out.add(EventAlerts.election(term, addressOf(term.leaderMemberId()))
+                        .toNotification(Notification.Status.EVENT, now));
             } else if (event instanceof Anomaly anomaly && anomaly.kind() != AnomalyKind.STRATEGY_FAULT) {
                 tracker.onRepeatableEvent(now, rules().events().anomaly(anomaly), out);
             } else if (event instanceof InputResult result) {
@@ -198,7 +200,7 @@ public final class AlertMonitor implements EventListener {
                 .filter(alert -> alert.topic() == Topic.REDUNDANCY)
                 .toList()));
         rules().risks().addTo(alerts, tracker);
-        rules().outages().addTo(alerts, disconnectedAccounts.get());
+        rules().outages().addTo(alerts, disconnectedAccounts.get(), this::addressOf);
         new CapacityConditions(rules().context().state(), trend).addTo(alerts);
         return alerts;
     }
@@ -231,6 +233,17 @@ public final class AlertMonitor implements EventListener {
     /** Sets the conditions that the log does not record. Any thread may call it. */
     public void setExternal(List<Alert> conditions) {
         external = conditions;
+    }
+
+    /** Sets the members' addresses by id, which the log does not record. Any thread may call it. */
+    public void setMembers(List<String> addresses) {
+        members = addresses;
+    }
+
+    /** A sentence after a space; empty if the address is unknown. */
+    private String addressOf(int member) {
+        final List<String> known = members;
+        return member >= 0 && member < known.size() ? " Member " + member + " runs at " + known.get(member) + "." : "";
     }
 
     /** Sets the source of {@link Topic#REDUNDANCY}, which maps its previous conditions to the current ones. Any thread may call it. */

@@ -53,14 +53,14 @@ final class EventAlerts {
                         + fill.shard().instrument().settleAsset() + ".");
     }
 
-    static Alert election(NewTerm term) {
+    static Alert election(NewTerm term, String leaderAddress) {
         return new Alert(
                 Topic.LEADER_CHANGE,
                 Long.toString(term.termId()),
                 Severity.WARNING,
                 List.of(),
                 "Member " + term.leaderMemberId() + " was elected leader",
-                "Leadership term " + term.termId() + " has begun. Check that all members are running.");
+                "Leadership term " + term.termId() + " has begun. Check that all members are running." + leaderAddress);
     }
 
     /** Its sender does not repeat it, so a position may stay open. */

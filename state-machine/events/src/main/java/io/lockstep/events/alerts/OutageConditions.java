@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Finds stale market data, unreachable venues, orders in doubt, offline bots and low disk space in the engine's state. */
@@ -43,7 +44,7 @@ final class OutageConditions {
     }
 
     /** @param disconnectedAccounts those whose gateway reports that it has no connection to the venue */
-    void addTo(List<Alert> alerts, Set<Integer> disconnectedAccounts) {
+    void addTo(List<Alert> alerts, Set<Integer> disconnectedAccounts, IntFunction<String> memberAddress) {
         final Map<Integer, List<Shard>> staleByInstrument = new TreeMap<>();
         for (final Shard shard : labels.shards()) {
             if (IdleShards.isDormant(shard)) {
@@ -65,7 +66,7 @@ final class OutageConditions {
                 alerts.add(venueDown(account.accountId(), problem));
             }
         }
-        addDisks(alerts);
+        addDisks(alerts, memberAddress);
         addBots(alerts);
         if (state.clock().aheadNs() > 0) {
             alerts.add(new Alert(
@@ -161,7 +162,7 @@ final class OutageConditions {
                 problem + " Orders and cancels may not reach the venue. Check the gateway's /status and log.");
     }
 
-    private void addDisks(List<Alert> alerts) {
+    private void addDisks(List<Alert> alerts, IntFunction<String> memberAddress) {
         for (int id = 0; id < Levels.MEMBERS; id++) {
             final DiskSpace space = state.disks().of(id);
             if (space != DiskSpace.ENOUGH) {
@@ -172,7 +173,7 @@ final class OutageConditions {
                         List.of(),
                         "The disk of member " + id
                                 + (space == DiskSpace.LITTLE ? " is low on space" : " is nearly full"),
-                        "Free space on it. The member's /health names the disk."));
+                        "Free space on it. The member's /health names the disk." + memberAddress.apply(id)));
             }
         }
         if (state.disks().ofMajority() != DiskSpace.ENOUGH) {

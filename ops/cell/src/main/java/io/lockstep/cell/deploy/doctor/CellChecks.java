@@ -116,18 +116,20 @@ final class CellChecks {
                             : "it runs, so start the members that it waits for, or allow that TCP port in the firewall");
         } else if (seen.health().state() == Health.State.NOT_READY) {
             findings.warn(
-                    PROCESSES, name + " is not ready", "read its log on " + host + ", which names what it waits for");
+                    PROCESSES,
+                    seen.process().label() + " is not ready",
+                    "read its log on " + host + ", which names what it waits for");
         }
         if (seen.process().kind() == ProcessKind.MEMBER && seen.isRunning() && seen.profile() == null) {
             findings.fail(
                     PROCESSES,
-                    name + " responds over TCP, but not over UDP",
+                    seen.process().label() + " responds over TCP, but not over UDP",
                     "allow all UDP between the cell's machines");
         }
         seen.health()
                 .warnings()
-                .forEach(warning ->
-                        findings.warn(PROCESSES, name + " reports: " + warning, "run lockstep doctor on " + host));
+                .forEach(warning -> findings.warn(
+                        PROCESSES, seen.process().label() + " reports: " + warning, "run lockstep doctor on " + host));
     }
 
     void redundancy() {
@@ -146,7 +148,7 @@ final class CellChecks {
                 "synchronise both machines with NTP, then restart the process: it keeps the clock offset that it started with";
         for (final Observation seen : observations) {
             final long offset = Math.abs(seen.offsetMs());
-            final String message = "the clock of " + seen.process().name() + " is " + offset + " ms "
+            final String message = "the clock of " + seen.process().label() + " is " + offset + " ms "
                     + (seen.offsetMs() > 0 ? "ahead of" : "behind") + " this machine's";
             if (offset >= ClockOffset.TOLERANCE_MS) {
                 findings.fail(CLOCKS, message, remedy);
@@ -270,7 +272,7 @@ final class CellChecks {
         if (!differing.isEmpty() && !(process.kind() == ProcessKind.RUNNER && running.isEmpty())) {
             findings.warn(
                     MISMATCH,
-                    process.name() + " was started with other settings in " + String.join(" and ", differing),
+                    process.label() + " was started with other settings in " + String.join(" and ", differing),
                     "put the same file on every machine, then restart the processes with lockstep upgrade");
         }
     }
@@ -282,7 +284,7 @@ final class CellChecks {
                 && profile.cellIdentity() != identity) {
             findings.fail(
                     MISMATCH,
-                    member.name() + " belongs to the cell " + CellIdentity.format(profile.cellIdentity()) + ", not to "
+                    member.label() + " belongs to the cell " + CellIdentity.format(profile.cellIdentity()) + ", not to "
                             + CellIdentity.format(identity),
                     "run init only once, and copy its file and secrets to the other machines. A second cell needs other ports");
         }
@@ -294,7 +296,7 @@ final class CellChecks {
         if (!rejected.isEmpty()) {
             findings.fail(
                     MISMATCH,
-                    member.name() + " does not accept this machine's secrets for " + String.join(", ", rejected),
+                    member.label() + " does not accept this machine's secrets for " + String.join(", ", rejected),
                     "make these files equal on this machine and on " + member.host()
                             + "; members reload them within a second");
         }

@@ -65,7 +65,11 @@ public record CellStatus(
             Health.State state,
             String summary,
             List<String> warnings,
-            @Nullable JsonNode status) {}
+            @Nullable JsonNode status) {
+        String label() {
+            return name + " (" + address + ")";
+        }
+    }
 
     public static CellStatus query(Deployment deployment, ProcessProbe client) {
         final List<Row> rows = client.forAll(process -> row(process, client));
@@ -232,6 +236,6 @@ public record CellStatus(
         HedgeLines.of(netPositions, hedges).forEach(lines);
         restrictions.forEach(restriction -> lines.accept("trading: " + restriction));
         warnings.forEach(warning -> lines.accept("warning: " + warning));
-        processes.forEach(row -> row.warnings().forEach(warning -> lines.accept(row.name() + ": " + warning)));
+        processes.forEach(row -> row.warnings().forEach(warning -> lines.accept(row.label() + ": " + warning)));
     }
 }

@@ -36,7 +36,7 @@ final class TradingState {
                 StatusJson.read(row.status().toString(), GatewayStatus.class).map(GatewayStatus::accounts).stream()
                         .flatMap(List::stream)
                         .forEach(account -> Optional.ofNullable(accounts.get(account.id()))
-                                .ifPresent(gateways -> gateways.put(row.name(), account)));
+                                .ifPresent(gateways -> gateways.put(row.label(), account)));
             }
         }
     }

@@ -25,7 +25,8 @@ record Survivor(String host, Shell shell) {
                     + " in the tunnel) is running, so this machine must not take its place. "
                     + (missing.isEmpty()
                             ? "No machine is missing"
-                            : "The missing one is machine " + missing.getFirst() + ", with place " + missing.getFirst()
+                            : "The missing one is machine " + missing.getFirst() + " ("
+                                    + TunnelFiles.address(missing.getFirst()) + "), with place " + missing.getFirst()
                                     + " in --hosts. Machines count from 1, and members from 0"));
         }
     }

@@ -141,11 +141,11 @@ final class DoctorTest {
 
         assertThat(text(findings))
                 .contains(
-                        "member-1 responds over TCP, but not over UDP",
-                        "FAIL  clocks         the clock of member-0 is 700 ms behind",
-                        "member-0 was started with other settings in node",
-                        "member-0 belongs to the cell 0000000000000002",
-                        "member-0 does not accept this machine's secrets for operator",
+                        "member-1 on 127.0.0.1 responds over TCP, but not over UDP",
+                        "FAIL  clocks         the clock of member-0 on 127.0.0.1 is 700 ms behind",
+                        "member-0 on 127.0.0.1 was started with other settings in node",
+                        "member-0 on 127.0.0.1 belongs to the cell 0000000000000002",
+                        "member-0 on 127.0.0.1 does not accept this machine's secrets for operator",
                         "the versions [1, 1 (c04bf2de)]")
                 .doesNotContain("clock of member-1");
     }

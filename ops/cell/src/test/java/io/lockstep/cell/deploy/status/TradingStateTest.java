@@ -44,7 +44,7 @@ final class TradingStateTest {
         return new CellStatus.Row(
                 "gateway-" + id,
                 "gateway",
-                "",
+                "host-" + id + ":1",
                 Health.State.READY,
                 "",
                 List.of(),
@@ -119,8 +119,8 @@ final class TradingStateTest {
                 1, account(0, isUp, epoch, isTrading, isGateClosed, killFile == null ? List.of() : List.of(killFile)));
 
         assertThat(ofMetrics(METRICS, List.of(holder, STANDBY)).obstacles())
-                .containsExactly(
-                        "no gateway trades account 0: gateway-1 " + cause + "; gateway-2 does not hold the lease");
+                .containsExactly("no gateway trades account 0: gateway-1 (host-1:1) " + cause
+                        + "; gateway-2 (host-2:1) does not hold the lease");
     }
 
     @Test

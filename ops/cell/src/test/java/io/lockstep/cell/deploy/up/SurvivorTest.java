@@ -36,7 +36,8 @@ final class SurvivorTest {
     void shouldAdmitOnlyTheMissingMachine() {
         assertThatCode(() -> rejoinAs(3, 0, "Welcome\nmissing 3\n")).doesNotThrowAnyException();
         assertThatThrownBy(() -> rejoinAs(2, 0, "missing 3\n"))
-                .hasMessageContainingAll("machine 2 (10.77.0.2 in the tunnel) is running", "missing one is machine 3");
+                .hasMessageContainingAll(
+                        "machine 2 (10.77.0.2 in the tunnel) is running", "missing one is machine 3 (10.77.0.3)");
         assertThatThrownBy(() -> rejoinAs(2, 0, "")).hasMessageContaining("No machine is missing");
     }
 
