@@ -132,6 +132,8 @@ final class ReplacementTest {
             final Path current = Files.move(member.directory(), elsewhere.resolve("current"));
             Files.move(previous, member.directory());
             assertThatThrownBy(member::start).hasMessageContaining("was replaced on");
+            Files.delete(numbers); // as release 0.6.0 leaves a directory
+            assertThatThrownBy(member::start).hasMessageContaining("was replaced on");
 
             Files.move(member.directory(), previous);
             Files.move(current, member.directory());

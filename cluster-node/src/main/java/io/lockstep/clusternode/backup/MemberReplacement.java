@@ -5,6 +5,7 @@ import io.lockstep.clusternode.access.Attachments;
 import io.lockstep.clusternode.aeron.DamagedDataException;
 import io.lockstep.clusternode.aeron.Recording;
 import io.lockstep.clusternode.aeron.VoteFile;
+import io.lockstep.clusternode.peers.Incarnations;
 import io.lockstep.clusternode.peers.PeerStatusClient;
 import io.lockstep.clusternode.storage.DataDirectory;
 import io.lockstep.clusternode.storage.DataSwap;
@@ -56,7 +57,7 @@ public final class MemberReplacement {
                 DataSwap exchange = new DataSwap(config.dataDir())) {
             progress.accept("checking the other members …");
             final PeerStatusClient.Status first = others.awaitWell(timeout);
-            progress.accept("the other members have the committed log; member " + first.id() + " leads");
+            progress.accept("the other members have the committed log; " + others.name(first.id()) + " leads");
             final Path directory = from == null && !mustFetch ? besideThis(first.id()) : from;
             final String source = directory == null ? "the copy over the network" : directory.toString();
             progress.accept((directory == null ? "taking" : "copying") + " and checking " + source + " …");
@@ -107,6 +108,7 @@ public final class MemberReplacement {
             }
             Attachments.fetch(config, config.principal(), to, progress);
             new LogEndMarkers(to).clear();
+            Incarnations.markAsCopy(to);
             return CopyVerifier.check(to);
         } catch (IOException e) {
             throw new IOException(source + " cannot be used: " + FileErrors.text(e), e);
@@ -127,7 +129,7 @@ public final class MemberReplacement {
             throw new IOException(source
                     + " belongs to another cell, or ends with uncommitted entries: its log differs from the"
                     + " leader's at position "
-                    + ofCopy.position() + ". Take a copy of member " + leader.id());
+                    + ofCopy.position() + ". Take a copy of " + others.name(leader.id()));
         }
     }
 

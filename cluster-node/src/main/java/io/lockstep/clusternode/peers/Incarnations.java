@@ -2,6 +2,8 @@ package io.lockstep.clusternode.peers;
 
 import io.lockstep.clusternode.NodeConfig;
 import io.lockstep.clusternode.aeron.ForcedLog;
+import io.lockstep.clusternode.aeron.Recording;
+import io.lockstep.clusternode.storage.LogEndMarkers;
 import io.lockstep.codecs.CellIdentity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,10 +21,16 @@ import java.util.zip.CRC32C;
 
 /**
  * The latest known incarnation number of each member. Two data directories under one id could vote twice, so only the one with the highest
- * number may run. Copies of a directory lack the file, and get a new number at their first start.
+ * number may run. A copy gets a new number at its first start. Data from before release 0.7.0 gets one below that of every copy.
  */
 public final class Incarnations {
     public static final String FILE_NAME = "incarnations";
+
+    /**
+     * Data from before release 0.7.0 is numbered by the seconds from its first start until this time, in 2286. So of two such directories,
+     * the one that returns later has the lower number. A copy's number is a time in milliseconds, which is higher.
+     */
+    private static final long LEGACY_LIMIT = 10_000_000_000L;
 
     private final int id;
     private final Path file;
@@ -36,15 +44,23 @@ public final class Incarnations {
         numbers = stored;
     }
 
+    /** Makes a directory supersede all earlier data of the member that starts on it. */
+    public static void markAsCopy(Path dataDir) throws IOException {
+        ForcedLog.write(dataDir.resolve(FILE_NAME), "");
+    }
+
     /** For a member that is not running: the reason why it must not start, if a peer that responds has one. */
-    public static Optional<String> refusal(NodeConfig config) {
-        final List<Long> own = new Incarnations(config.id(), config.dataDir()).numbers;
-        return own.isEmpty()
-                ? Optional.empty()
-                : PeerMonitor.profiles(config).values().stream()
-                        .filter(peer -> peer.cellIdentity() == config.cellIdentity())
-                        .flatMap(peer -> refusal(config.id(), own, peer).stream())
-                        .findFirst();
+    public static Optional<String> refusal(NodeConfig config) throws IOException {
+        if (Recording.all(config.dataDir().resolve("archive").toFile()).isEmpty()) {
+            return Optional.empty();
+        }
+        final Collection<Profile> peers = PeerMonitor.profiles(config).values();
+        final Incarnations own = new Incarnations(config.id(), config.dataDir());
+        own.begin(config.members().count(), true, peers);
+        return peers.stream()
+                .filter(peer -> peer.cellIdentity() == config.cellIdentity())
+                .flatMap(peer -> refusal(config.id(), own.numbers, peer).stream())
+                .findFirst();
     }
 
     static Optional<String> refusal(int id, List<Long> own, Profile peer) {
@@ -53,8 +69,9 @@ public final class Incarnations {
             return Optional.empty();
         }
         return Optional.of(
-                "member " + id + " (" + peer.members().get(id) + ") was replaced on "
-                        + Instant.ofEpochMilli(latest) + ", as member " + peer.id() + " ("
+                "member " + id + " (" + peer.members().get(id) + ") was replaced"
+                        + (latest > LEGACY_LIMIT ? " on " + Instant.ofEpochMilli(latest) : "") + ", as member "
+                        + peer.id() + " ("
                         + peer.members().get(peer.id())
                         + ") reports, and this machine has its previous data. Two copies of a member must not vote."
                         + " Turn this machine off, and keep the others running: ops/runbooks/lost-machine.md#the-old-machine-returns");
@@ -66,16 +83,24 @@ public final class Incarnations {
     }
 
     /** Numbers a log that has no number, by the time. A member that creates its log has 0, so an unmounted volume replaces nothing. */
-    void begin(int members, boolean hasLog, Collection<Profile> peers) {
+    void begin(int members, boolean hasLog, Collection<Profile> peers) throws IOException {
         if (numbers.isEmpty()) {
             final long known = peers.stream()
                     .mapToLong(peer -> at(peer.incarnations(), id))
                     .max()
                     .orElse(0);
             final List<Long> first = new ArrayList<>(Collections.nCopies(members, 0L));
-            first.set(id, hasLog ? Math.max(System.currentTimeMillis(), known + 1) : 0);
+            if (hasLog) {
+                final long nowMs = System.currentTimeMillis();
+                first.set(id, isLegacy() ? LEGACY_LIMIT - nowMs / 1_000 : Math.max(nowMs, known + 1));
+            }
             numbers = List.copyOf(first);
         }
+    }
+
+    /** A damaged file counts as a copy's, so that damage does not lock a member out. */
+    private boolean isLegacy() throws IOException {
+        return Files.notExists(file) && !new LogEndMarkers(file.resolveSibling("")).isBackup();
     }
 
     /** Stores the numbers, raised to those that the peers of this cell report for other members. */

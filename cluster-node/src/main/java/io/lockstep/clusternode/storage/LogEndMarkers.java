@@ -18,6 +18,8 @@ public final class LogEndMarkers {
     /** Exists until the cell has halted for the loss, or this member has caught up with a leader. Holds the reason. */
     private static final String INCOMPLETE = "log-may-be-incomplete";
 
+    private static final String RESTORED = "it was restored from a backup";
+
     /** An empty file, and a record of its creation time. A copy of the directory has another one. */
     private static final String ORIGINAL = "original";
 
@@ -30,8 +32,12 @@ public final class LogEndMarkers {
     }
 
     public void markAsBackup() throws IOException {
-        write(INCOMPLETE, "it was restored from a backup");
+        write(INCOMPLETE, RESTORED);
         delete(UNSYNCED);
+    }
+
+    public boolean isBackup() throws IOException {
+        return read(INCOMPLETE).equals(Optional.of(RESTORED));
     }
 
     /** To be called before entries that may have been acknowledged are cut off. */

@@ -2,6 +2,7 @@ package io.lockstep.clusternode.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.clusternode.storage.LogEndMarkers;
 import io.lockstep.codecs.Principals;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -56,6 +57,7 @@ final class IncarnationsTest {
     @Test
     void shouldNumberACopyAboveItsPredecessorAndKeepWhatPeersReport() throws IOException {
         final List<Profile> peers = List.of(profile(0, CELL, 3L, FUTURE, 4L), profile(2, CELL + 1, 8L, 8L, 8L));
+        Incarnations.markAsCopy(directory);
         final Incarnations copy = new Incarnations(1, directory);
         copy.begin(3, true, peers);
         copy.record(profile(1, CELL), peers);
@@ -70,8 +72,40 @@ final class IncarnationsTest {
         assertThat(new Incarnations(1, directory).numbers()).isEmpty();
     }
 
+    private long firstNumber(List<Profile> peers) throws IOException {
+        final Incarnations started = new Incarnations(1, directory);
+        started.begin(3, true, peers);
+        return started.numbers().get(1);
+    }
+
     @Test
-    void shouldNotLetAnEmptyDirectoryReplaceAMember() {
+    void shouldRefuseDataOfRelease060ThatReturnsAfterItsReplacement() throws IOException {
+        final long legacy = firstNumber(List.of());
+        assertThat(refusal(profile(1, CELL, 0L, legacy, 0L), profile(2, CELL, 0L, 0L, 0L)))
+                .as("an upgrade")
+                .isEmpty();
+
+        final Profile knowsReplacement = profile(2, CELL, 0L, System.currentTimeMillis() - 60_000, 0L);
+        assertThat(refusal(profile(1, CELL, 0L, firstNumber(List.of(knowsReplacement)), 0L), knowsReplacement))
+                .contains("was replaced on");
+        assertThat(refusal(profile(1, CELL, 0L, legacy, 0L), knowsReplacement))
+                .as("no peer responded at its start")
+                .contains("was replaced on");
+
+        final Profile knowsUpgraded = profile(2, CELL, 0L, legacy + 60, 0L);
+        assertThat(refusal(profile(1, CELL, 0L, firstNumber(List.of(knowsUpgraded)), 0L), knowsUpgraded))
+                .as("0.6.0 made the replacement, which was upgraded a minute ago")
+                .contains("was replaced, as member 2");
+    }
+
+    @Test
+    void shouldNumberARestoredBackupLikeACopy() throws IOException {
+        new LogEndMarkers(directory).markAsBackup();
+        assertThat(firstNumber(List.of(profile(0, CELL, 0L, FUTURE, 0L)))).isEqualTo(FUTURE + 1);
+    }
+
+    @Test
+    void shouldNotLetAnEmptyDirectoryReplaceAMember() throws IOException {
         final Incarnations empty = new Incarnations(1, directory);
         empty.begin(3, false, List.of(profile(0, CELL, 0L, 5L, 0L)));
         assertThat(empty.numbers()).containsOnly(0L);

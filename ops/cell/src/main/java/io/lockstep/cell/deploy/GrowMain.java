@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.lockstep.cell.deploy.trading.DeploymentEdit;
 import io.lockstep.cell.deploy.up.LocalProcess;
 import io.lockstep.clusternode.backup.MemberCopy;
+import io.lockstep.clusternode.peers.Incarnations;
 import io.lockstep.clusternode.storage.DataDirectory;
 import io.lockstep.clusternode.storage.LogEndMarkers;
 import io.lockstep.codecs.DurableFiles;
@@ -115,6 +116,7 @@ public final class GrowMain extends DeploymentCommand {
                 if (process.kind() == ProcessKind.MEMBER && process.id() > 0) {
                     MemberCopy.make(source.path(), next.dataDirOf(process));
                     new LogEndMarkers(next.dataDirOf(process)).copyFrom(source.path());
+                    Incarnations.markAsCopy(next.dataDirOf(process));
                     print(hosts.get(process.id()) + " needs " + next.dataDirOf(process));
                 }
             }

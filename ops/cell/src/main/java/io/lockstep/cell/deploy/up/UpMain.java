@@ -146,7 +146,7 @@ public final class UpMain extends DeploymentCommand {
     /** The tunnel of a replaced machine has its replacement's key, and would take that machine's traffic. */
     private void requireNotReplaced(Deployment cell) throws IOException {
         for (final DeployedProcess member : cell.all(ProcessKind.MEMBER)) {
-            if (member.isLocal() && Files.exists(cell.dataDirOf(member).resolve(Incarnations.FILE_NAME))) {
+            if (member.isLocal() && cell.hosts().size() > 1 && Files.exists(cell.dataDirOf(member))) {
                 final String refusal = Incarnations.refusal(NodeConfig.load(cell.file(), List.of("id=" + member.id())))
                         .orElse(null);
                 if (refusal != null) {
