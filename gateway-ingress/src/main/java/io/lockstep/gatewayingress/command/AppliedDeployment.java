@@ -14,13 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Stores this machine's deployment file on the members, and compares it with their {@link AppliedCopy}. */
 public record AppliedDeployment(Deployment deployment, OperatorConfig operator) {
-    private static final Pattern INCLUDE = Pattern.compile("\\binclude\\s+(?:required\\()?\"([\\w.-]+\\.conf)\"");
-
     /** Covers the sections that {@code apply} reads. */
     public static String checksum(Path file) {
         final Map<String, String> sections = SettingsFile.read(file).checksums();
@@ -44,14 +41,11 @@ public record AppliedDeployment(Deployment deployment, OperatorConfig operator) 
             return;
         }
         try {
-            if (FirmFile.cellOf(deployment.file()) != null) {
-                throw new IOException("it has several cells");
-            }
             final long version = Math.max(
                     System.currentTimeMillis(),
                     AppliedCopy.latest(operator.cluster(), principal()).version() + 1);
-            final UsersCopy copy =
-                    new AppliedCopy(machine(), checksum(deployment.file()), files()).withVersion(version);
+            final UsersCopy copy = new AppliedCopy(machine(), checksum(deployment.file()), files(deployment.file()))
+                    .withVersion(version);
             final long stored = AppliedCopy.exchange(operator.cluster(), principal(), copy).stream()
                     .filter(each -> each.version() == version)
                     .count();
@@ -64,17 +58,25 @@ public record AppliedDeployment(Deployment deployment, OperatorConfig operator) 
         }
     }
 
-    private Map<String, String> files() throws IOException {
-        final String text = Files.readString(deployment.file());
-        final Map<String, String> files =
-                new TreeMap<>(Map.of(String.valueOf(deployment.file().getFileName()), text));
-        for (final Matcher include = INCLUDE.matcher(text); include.find(); ) {
-            final Path file = deployment.file().resolveSibling(include.group(1));
-            if (Files.exists(file)) { // the line may be a comment
-                files.put(include.group(1), Files.readString(file));
+    /** The text of the whole file and its includes, by their paths from its directory. */
+    public static Map<String, String> files(Path deploymentFile) throws IOException {
+        final Path file = FirmFile.withoutCell(deploymentFile).toAbsolutePath().normalize();
+        final Map<String, String> files = new TreeMap<>();
+        for (final Path each : SettingsFile.withIncludes(file)) {
+            final String name = file.resolveSibling("").relativize(each).toString();
+            if (each.equals(file) || isKeptInclude(name)) {
+                files.put(name, Files.readString(each));
             }
         }
         return files;
+    }
+
+    /** Only settings below the deployment file's directory. Secrets are rotated without an {@code apply}, so a copy could be outdated. */
+    public static boolean isKeptInclude(String name) {
+        final Path path = Path.of(name);
+        return name.matches(".+\\.(conf|json|properties)")
+                && !path.isAbsolute()
+                && Stream.of("..", "secrets").noneMatch(path.normalize()::startsWith);
     }
 
     private String machine() {

@@ -37,18 +37,24 @@ public record SettingsFile(Config content, List<String> missingIncludes) {
     public static SettingsFile read(Path path) {
         final Path file = FirmFile.withoutCell(path);
         final String cell = FirmFile.cellOf(path);
-        final SettingsFile whole = readWhole(file);
+        final SettingsFile whole = readWhole(file, new SettingsLimits(file));
         return cell == null
                 ? whole
                 : new SettingsFile(FirmFile.project(whole.content, file, cell), whole.missingIncludes);
     }
 
-    private static SettingsFile readWhole(Path file) {
+    /** The absolute paths of a file, and of all files that it includes directly or indirectly. */
+    public static List<Path> withIncludes(Path file) {
+        final SettingsLimits limits = new SettingsLimits(file);
+        readWhole(file, limits);
+        return limits.files();
+    }
+
+    private static SettingsFile readWhole(Path file, SettingsLimits limits) {
         if (!Files.isReadable(file) || Files.isDirectory(file)) {
             throw new ConfigException.Generic("cannot read the configuration file " + file);
         }
         final List<String> missing = new ArrayList<>();
-        final SettingsLimits limits = new SettingsLimits(file);
         limits.addFile(file.toFile());
         final SettingsFile parsed;
         try {

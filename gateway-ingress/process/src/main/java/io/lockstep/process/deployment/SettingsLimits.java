@@ -5,6 +5,8 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigRenderOptions;
 import java.io.File;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Bounds one settings file with its includes. The HOCON library has no limits, and would exhaust the heap or the stack. */
 final class SettingsLimits {
@@ -13,6 +15,7 @@ final class SettingsLimits {
     static final int MAX_DEPTH = 64;
 
     private final Path root;
+    private final List<File> files = new ArrayList<>();
     private long bytes;
     private int includes;
 
@@ -22,11 +25,21 @@ final class SettingsLimits {
 
     /** To be called before the file is parsed. */
     void addFile(File file) {
+        files.add(file);
         bytes += file.length();
         if (bytes > (long) MAX_MIB << 20) {
             throw new ConfigException.Generic(file + " is too large: it has " + file.length()
                     + " bytes, and a settings file with its includes may have at most " + MAX_MIB + " MiB");
         }
+    }
+
+    /** The existing files that were added. */
+    List<Path> files() {
+        return files.stream()
+                .filter(File::isFile)
+                .map(each -> each.toPath().toAbsolutePath().normalize())
+                .distinct()
+                .toList();
     }
 
     void addInclude() {

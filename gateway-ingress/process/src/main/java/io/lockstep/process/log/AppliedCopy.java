@@ -15,7 +15,7 @@ import java.util.Optional;
  *
  * @param machine where it was applied
  * @param checksum of the sections that {@code apply} reads
- * @param files the text of the deployment file and its includes, by name; empty in a response to an operator
+ * @param files the text of the deployment file and its includes, by relative path; empty in a response to an operator
  */
 public record AppliedCopy(String machine, String checksum, Map<String, String> files) {
     public static final String FILE_NAME = "applied-deployment";

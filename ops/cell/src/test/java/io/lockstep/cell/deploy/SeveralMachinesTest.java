@@ -60,6 +60,11 @@ final class SeveralMachinesTest {
         assertThat(Cli.run(new RejoinMain(), config()).expect(2))
                 .contains("none of these is an address of this machine");
         assertThat(Cli.run(new RejoinMain(), config(), "--machine=4").expect(2)).contains("must be 1 to 3");
+        assertThat(Cli.run(new RejoinMain(), config(), "--machine=2").expect(2))
+                .contains("198.51.100.2, so a survivor must confirm", "--from HOST:DIR");
+        assertThat(Cli.run(new RejoinMain(), config(), "--hosts=198.51.100.1,127.0.0.1,198.51.100.2", "--machine=2")
+                        .expect(2))
+                .contains("198.51.100.2 was machine 2");
         assertThat(Cli.run(new RejoinMain(), config(), "--hosts=198.51.100.9").expect(2))
                 .contains("all 3 machines");
         assertThat(Cli.run(new RejoinMain(), config(), "--hosts=198.51.100.9,198.51.100.1,198.51.100.2")

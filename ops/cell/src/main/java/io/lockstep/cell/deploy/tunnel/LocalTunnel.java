@@ -92,6 +92,11 @@ public record LocalTunnel(TunnelFiles files, int machine) {
         return words;
     }
 
+    /** Behind address translation, no address of this machine confirms its number. */
+    public boolean isBehindTranslation() throws IOException {
+        return !LocalHost.owns(files.endpoint(machine));
+    }
+
     public boolean isRunning() {
         return TunnelFiles.runningMachine().isPresent();
     }

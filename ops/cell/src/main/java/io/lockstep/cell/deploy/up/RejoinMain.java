@@ -17,6 +17,7 @@ import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.FirmFile;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.log.AppliedCopy;
+import io.lockstep.process.log.UsersCopy;
 import io.lockstep.process.status.StatusClient;
 import io.lockstep.statemachine.engine.Behaviour;
 import java.io.IOException;
@@ -25,6 +26,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -57,7 +60,10 @@ public final class RejoinMain extends DeploymentCommand {
                     "With WireGuard, if any machine's address has changed: the current addresses of all, in the order of init or grow.")
     private List<String> hosts = List.of();
 
-    @Option(names = "--machine", paramLabel = "N", description = "As for lockstep up.")
+    @Option(
+            names = "--machine",
+            paramLabel = "N",
+            description = "As for lockstep up. Behind address translation, it needs a host in --from.")
     private @Nullable Integer machine;
 
     @Option(names = "--systemd", description = "As for lockstep up.")
@@ -85,23 +91,32 @@ public final class RejoinMain extends DeploymentCommand {
                     "the cell has only one machine, so there is none to rejoin. Restore a backup: ops/docs/operations/backup.md");
         }
         requireNoRunningMember(first);
+        final String survivor = from == null ? null : DirectoryCopy.host(from).orElse(null);
         if (LocalProcess.isUnderUp(first)) {
             throw new IOException(
                     "lockstep up is running: stop it first. If only a member's data is lost, keep it running, and use lockstep replace: ops/runbooks/damaged-log.md");
         } else if (!hosts.isEmpty()) {
-            updateAddresses(first);
+            updateAddresses(first, machine != null && survivor != null);
         }
         final LocalTunnel newTunnel =
                 LocalTunnel.of(first, machine).filter(each -> !each.isRunning()).orElse(null);
-        final String survivor = from == null ? null : DirectoryCopy.host(from).orElse(null);
         if (newTunnel != null && survivor != null) {
             new Survivor(survivor, Shell.withTimeout(TIMEOUT))
                     .requireMissing(newTunnel.machine(), first.all(ProcessKind.MEMBER));
+        } else if (newTunnel != null && newTunnel.isBehindTranslation()) {
+            throw new IllegalArgumentException(
+                    "--machine is " + machine + ", but this machine does not have that machine's address, "
+                            + newTunnel.files().endpoint(newTunnel.machine())
+                            + ", so a survivor must confirm that it is missing. Add --from HOST:DIR, which overwrites no file here");
         }
         LocalTunnel.start(first, machine, usesSystemd, this::print);
         try {
+            final Map<Path, UsersCopy> applied = new TreeMap<>();
             for (final Deployment cell : cells) {
-                restoreMembers(cell);
+                restoreMembers(cell, applied);
+            }
+            AppliedRestore.restore(applied, this::print);
+            for (final Deployment cell : cells) {
                 requireReusableGateways(cell);
             }
         } catch (IOException | RuntimeException e) {
@@ -130,7 +145,8 @@ public final class RejoinMain extends DeploymentCommand {
         }
     }
 
-    private void updateAddresses(Deployment cell) throws IOException {
+    /** @param mayReorder whether a survivor will confirm this machine's place */
+    private void updateAddresses(Deployment cell, boolean mayReorder) throws IOException {
         final TunnelFiles files = TunnelFiles.of(cell)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "--hosts applies only to a cell with a WireGuard tunnel. Give this machine the lost one's address or host name,"
@@ -145,17 +161,18 @@ public final class RejoinMain extends DeploymentCommand {
         TunnelFiles.requireOutside(outer);
         for (int index = 0; index < outer.size(); index++) {
             final int place = outer.indexOf(files.endpoint(index + 1));
-            if (machine == null && place >= 0 && place != index) {
+            if (!mayReorder && place >= 0 && place != index) {
                 // Under a survivor's key, this machine would take that survivor's traffic.
-                throw new IllegalArgumentException(outer.get(place) + " was machine " + (index + 1) + ", but has place "
-                        + (place + 1) + " in --hosts. Keep the order, or confirm the change with --machine");
+                throw new IllegalArgumentException(
+                        outer.get(place) + " was machine " + (index + 1) + ", but has place " + (place + 1)
+                                + " in --hosts. Keep the order, or confirm the change with --machine and --from HOST:DIR");
             }
         }
         files.setEndpoints(outer);
         LocalTunnel.reconnect(files);
     }
 
-    private void restoreMembers(Deployment cell) throws IOException {
+    private void restoreMembers(Deployment cell, Map<Path, UsersCopy> applied) throws IOException {
         for (final DeployedProcess member : cell.all(ProcessKind.MEMBER)) {
             if (member.isLocal()) {
                 final NodeConfig config = NodeConfig.load(cell.file(), List.of("id=" + member.id()));
@@ -165,12 +182,8 @@ public final class RejoinMain extends DeploymentCommand {
                     new MemberReplacement(config, TIMEOUT, this::print).carryOut(null, true);
                     print(cell.qualifiedName(member) + " has the cell's log again");
                 }
-                final AppliedCopy applied = AppliedCopy.in(
-                                AppliedCopy.latest(config.members().seenFrom(member.id()), config.principal()))
-                        .orElse(null);
-                if (applied != null && FirmFile.cellOf(cell.file()) == null) {
-                    AppliedRestore.restore(cell.file(), applied, this::print);
-                }
+                applied.put(
+                        cell.file(), AppliedCopy.latest(config.members().seenFrom(member.id()), config.principal()));
             }
         }
     }
