@@ -16,6 +16,7 @@ import java.nio.file.attribute.UserPrincipal;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -93,13 +94,18 @@ public final class SystemdUnits {
         return installed(deployment, DIRECTORY.resolve("multi-user.target.wants"));
     }
 
-    /** The same for the unit files of a directory, enabled or not. */
+    /**
+     * The same for the unit files of a directory, enabled or not. They are in the order of a shutdown, because systemctl begins to stop a unit
+     * before it has queued the next.
+     */
     static List<String> installed(Deployment deployment, Path directory) throws IOException {
         final List<String> names = deployment.local().stream()
+                .sorted(Comparator.comparing(DeployedProcess::kind))
                 .map(process -> name(deployment, process))
                 .distinct()
                 .filter(name -> Files.exists(directory.resolve(name)))
-                .toList();
+                .toList()
+                .reversed();
         final String ownFolder = "WorkingDirectory="
                 + new Launcher(deployment).workingDirectory().toString().replace("%", "%%") + "\n";
         boolean namesFile = false;

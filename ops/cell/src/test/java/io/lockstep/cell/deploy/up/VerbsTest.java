@@ -161,6 +161,9 @@ final class VerbsTest {
         assertThat(SystemdUnits.disable(SystemdUnits.installed(cell, folder), systemd, _ -> {}))
                 .isTrue();
         assertThat(commands.getLast()).endsWith("systemctl disable --now lockstep-member-0.service");
+        Files.writeString(folder.resolve("lockstep-gateway-1.service"), "");
+        assertThat(SystemdUnits.installed(cell, folder))
+                .containsExactly("lockstep-gateway-1.service", "lockstep-member-0.service");
         Files.writeString(folder.resolve("lockstep-gateway-1.service"), "WorkingDirectory=/other\n");
         assertThat(SystemdUnits.installed(cell, folder)).isEmpty();
     }
