@@ -345,6 +345,11 @@
         <field name="shardCount" id="5" type="uint16" description="Of the account: whoever knows fewer was not told of one."/>
     </sbe:message>
 
+    <sbe:message name="RenewalRequested" id="19" description="New entries are withheld until the holder renews. A gateway that ignores this gets them with its next regular renewal.">
+        <field name="accountId" id="1" type="AccountId"/>
+        <field name="epoch" id="2" type="Epoch"/>
+    </sbe:message>
+
     <sbe:message name="LeaseRefused" id="13" description="Another gateway holds it: ask again when it expires.">
         <field name="accountId" id="1" type="AccountId"/>
         <field name="holderGatewayId" id="2" type="GatewayId"/>

@@ -256,7 +256,7 @@
         <field name="marketOrigin" id="1" type="MarketOrigin"/>
     </sbe:message>
 
-    <sbe:message name="WithheldOutboxRow" id="152" sinceVersion="4" description="Of the latest account, until its lease holder renews under a new leader.">
+    <sbe:message name="WithheldOutboxRow" id="152" sinceVersion="4" description="Of the latest account, until its lease holder renews.">
         <field name="firstSequence" id="1" type="Sequence"/>
         <field name="contestedSinceNs" id="2" type="TimeNs" description="A standby's first request in this term; 0 is none."/>
     </sbe:message>

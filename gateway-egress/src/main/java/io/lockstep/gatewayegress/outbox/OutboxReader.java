@@ -16,6 +16,7 @@ import io.lockstep.codecs.outbox.LeaseRenewedDecoder;
 import io.lockstep.codecs.outbox.LeaseShardDecoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.PlaceOrderDecoder;
+import io.lockstep.codecs.outbox.RenewalRequestedDecoder;
 import io.lockstep.codecs.outbox.ResolveOrderDecoder;
 import io.lockstep.gatewayegress.discovery.Election;
 import io.lockstep.process.log.LogWriter;
@@ -41,7 +42,7 @@ public final class OutboxReader {
     /** A lease that could not be renewed for so long is not used any more, whatever the engine thinks. */
     private static final long UNRENEWED_NS = TimeUnit.SECONDS.toNanos(4);
 
-    /** A standby's interval after a leader change, with which the holder may have failed. */
+    /** A standby's interval while the holder may have failed: after a leader change, or after it has missed a renewal. */
     private static final long QUICK_ASK_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** After this long without a renewal, an unknown order at the venue may be a successor's. */
@@ -51,6 +52,7 @@ public final class OutboxReader {
 
     private final PlaceOrderDecoder place = new PlaceOrderDecoder();
     private final LeaseRenewedDecoder renewed = new LeaseRenewedDecoder();
+    private final RenewalRequestedDecoder renewalRequested = new RenewalRequestedDecoder();
     private final int accountId;
     private final int gatewayId;
     private final VenueEnvironment environment;
@@ -73,6 +75,8 @@ public final class OutboxReader {
     private long askedNs;
     private long asked;
     private long quickUntilNs;
+    private long holderExpiresNs;
+    private long holderSeenNs;
     private long renewAskedNs;
     private long renewedNs;
     private long resumeAskedNs;
@@ -215,8 +219,10 @@ public final class OutboxReader {
                 onOrder(nowNs, new LeaseOrderDecoder().wrapAndApplyHeader(buffer, offset, header));
             case LeaseRenewedDecoder.TEMPLATE_ID ->
                 onRenewed(nowNs, renewed.wrapAndApplyHeader(buffer, offset, header));
+            case RenewalRequestedDecoder.TEMPLATE_ID ->
+                onRenewalRequested(renewalRequested.wrapAndApplyHeader(buffer, offset, header));
             case LeaseRefusedDecoder.TEMPLATE_ID ->
-                onRefused(new LeaseRefusedDecoder().wrapAndApplyHeader(buffer, offset, header));
+                onRefused(nowNs, new LeaseRefusedDecoder().wrapAndApplyHeader(buffer, offset, header));
             default -> listener.extras().onMessage(nowNs, header, buffer, offset);
         };
     }
@@ -299,10 +305,23 @@ public final class OutboxReader {
         return message.accountId() == accountId;
     }
 
-    private boolean onRefused(LeaseRefusedDecoder message) {
+    private boolean onRenewalRequested(RenewalRequestedDecoder message) {
+        if (message.accountId() == accountId && message.epoch() == epoch) {
+            renewNow();
+        }
+        return message.accountId() == accountId;
+    }
+
+    private boolean onRefused(long nowNs, LeaseRefusedDecoder message) {
         if (message.accountId() == accountId && message.epoch() != epoch) {
             lose();
             isHeldByAnother = message.holderGatewayId() != gatewayId && message.holderGatewayId() != Account.NO_GATEWAY;
+            if (message.expiresNs() != holderExpiresNs) {
+                holderExpiresNs = message.expiresNs();
+                holderSeenNs = nowNs;
+            } else if (nowNs - holderSeenNs > RENEW_NS + QUICK_ASK_NS) {
+                quickUntilNs = Math.max(quickUntilNs, nowNs + ASK_NS);
+            }
         }
         return message.accountId() == accountId;
     }

@@ -10,12 +10,14 @@ import io.lockstep.codecs.outbox.LeaseShardEncoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.MessageHeaderEncoder;
 import io.lockstep.codecs.outbox.PositionSide;
+import io.lockstep.codecs.outbox.RenewalRequestedEncoder;
 import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.gatewayegress.discovery.Election;
 import io.lockstep.process.log.LogWriter;
 import io.lockstep.statemachine.engine.outbox.Leases;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 import org.junit.jupiter.api.Test;
@@ -138,6 +140,52 @@ final class OutboxReaderTest {
 
         assertThat(requestsInTwoSeconds()).isEqualTo(10);
         assertThat(requestsInTwoSeconds()).isEqualTo(3);
+    }
+
+    @Test
+    void shouldRenewAtOnceOnRequestForItsOwnLease() {
+        findUnderALease();
+        hear(new RenewalRequestedEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .accountId(1)
+                .epoch(2));
+        assertThat(writer.lastSequence()).isZero();
+        hear(new RenewalRequestedEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .accountId(1)
+                .epoch(1));
+        assertThat(writer.lastSequence()).isOne();
+    }
+
+    @Test
+    void shouldRequestMoreOftenOnlyWhileTheHolderMissesRenewals() {
+        writer.onSessionOpened(nowNs);
+        writer.onWelcome(nowNs, 0);
+        final long renewNs = TimeUnit.MILLISECONDS.toNanos(500);
+
+        assertThat(refusalsInTwoSeconds(() -> nowNs / renewNs)).isEqualTo(4);
+        assertThat(refusalsInTwoSeconds(() -> 1)).isGreaterThan(6);
+        refusalsInTwoSeconds(() -> nowNs / renewNs);
+        assertThat(refusalsInTwoSeconds(() -> nowNs / renewNs)).isLessThanOrEqualTo(4);
+    }
+
+    private int refusalsInTwoSeconds(LongSupplier expiresNs) {
+        int refusals = 0;
+        for (int i = 0; i < 200; i++) {
+            nowNs += TimeUnit.MILLISECONDS.toNanos(10);
+            reader.onTimer(nowNs);
+            if (writer.acknowledged() < writer.lastSequence()) {
+                refusals++;
+                writer.onAck(nowNs, writer.lastSequence());
+                hear(new LeaseRefusedEncoder()
+                        .wrapAndApplyHeader(buffer, 0, header)
+                        .accountId(1)
+                        .epoch(2)
+                        .holderGatewayId(2)
+                        .expiresNs(expiresNs.getAsLong()));
+            }
+        }
+        return refusals;
     }
 
     private long requestsInTwoSeconds() {

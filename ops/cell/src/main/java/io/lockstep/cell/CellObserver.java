@@ -127,7 +127,7 @@ public final class CellObserver implements AutoCloseable {
         @Override
         public void onEvent(Event event) {
             switch (event) {
-                case AttemptSent sent -> onSent(sent);
+                case AttemptSent sent when !sent.repeated() -> onSent(sent);
                 case Fill _ -> fills++;
                 case OrderRejected rejected ->
                     rejections.merge(rejected.reason().name(), 1L, Long::sum);

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param committedTime when the attempt was created
  * @param deadline the gateway and the venue reject the attempt after this time
  * @param causeTime when the feed received the market data that led to the attempt; null if none did
- * @param repeated true if the gateway missed the attempt and requested it again; it is still placed at most once
+ * @param repeated true if the engine had withheld the attempt, or the gateway missed it and requested it again; it is still placed at most once
  * @param ownerId the last part of the client order id; null if it has none
  */
 public record AttemptSent(

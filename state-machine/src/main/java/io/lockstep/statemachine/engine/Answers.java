@@ -57,6 +57,9 @@ public interface Answers {
     /** To the holder. */
     void leaseRenewed(Account account);
 
+    /** Asks the holder to renew at once. */
+    void renewalRequested(Account account);
+
     /** Somebody else holds it. */
     void leaseRefused(long sessionId, Account account);
 

@@ -379,6 +379,10 @@ public enum Behaviour {
             11,
             "While a gateway holds an account's lease, a transfer that another gateway reports is rejected.",
             "The former holder's late report of a transfer at Binance spot was booked twice, because the new holder had read it under another id."),
+    WITHHELD_EXITS(
+            11,
+            "With several gateways, an exit waits until the lease holder renews, which it is asked to do at once. If it stays silent, a standby sends the exit with a new deadline.",
+            "A stop went to a gateway whose machine had failed, and was then in doubt for 13 s."),
     COMPLETE_EXITS(
             11,
             "A close of a whole shard also takes what a cancelled entry still fills. A trade that another owner ends stays closed, even if its own close had begun or it was below the minimum order. A limit target waits in the engine if a farther one leaves it less than the minimum order.",

@@ -117,7 +117,7 @@ public final class Engine implements Inputs {
 
     public Engine(Outputs out, StrategyFactory strategyFactory, ExitParts.Factory legacy, ExitParts.Factory today) {
         strategies = new StrategyRuntime(limits, levels, clock, timers, orders, proposals, out, strategyFactory);
-        outbox = new Outbox(clock, out, levels, policies);
+        outbox = new Outbox(clock, out, levels, policies, sessions);
         final Portfolio portfolio = new Portfolio(shards, strategies.registry(), valuation, valuation.sums());
         final Margins margins = new Margins(valuation, valuation.sums());
         risk = new RiskEngine(clock, scopes, portfolio, margins, levels, recoveryState, policies);
@@ -277,7 +277,7 @@ public final class Engine implements Inputs {
         }
         levels.heard(leaderMemberId, newestLevel);
         disks.review();
-        leases.onNewTerm(sessions.count(Role.GATEWAY) > 1);
+        leases.onNewTerm();
     }
 
     @Override

@@ -22,6 +22,7 @@ import io.lockstep.codecs.outbox.OpenAttemptsInfoDecoder;
 import io.lockstep.codecs.outbox.OrdersOpenedDecoder;
 import io.lockstep.codecs.outbox.ParameterInfoDecoder;
 import io.lockstep.codecs.outbox.PlaceOrderDecoder;
+import io.lockstep.codecs.outbox.RenewalRequestedDecoder;
 import io.lockstep.codecs.outbox.ResolveOrderDecoder;
 import io.lockstep.codecs.outbox.ShardInfoDecoder;
 import io.lockstep.codecs.outbox.SourceWelcomeDecoder;
@@ -177,6 +178,10 @@ final class AnswerText {
                         "LeaseRenewed",
                         "lease of account " + m.accountId() + " renewed epoch " + m.epoch() + " outbox at "
                                 + m.lastSequence());
+            }
+            case RenewalRequestedDecoder.TEMPLATE_ID -> {
+                final var m = new RenewalRequestedDecoder().wrapAndApplyHeader(buffer, offset, header);
+                yield other("RenewalRequested", "renewal of account " + m.accountId() + " requested");
             }
             case LeaseRefusedDecoder.TEMPLATE_ID -> {
                 final var m = new LeaseRefusedDecoder().wrapAndApplyHeader(buffer, offset, header);

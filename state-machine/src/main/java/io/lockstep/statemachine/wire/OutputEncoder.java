@@ -20,6 +20,7 @@ import io.lockstep.codecs.outbox.OrdersOpenedEncoder;
 import io.lockstep.codecs.outbox.ParameterInfoEncoder;
 import io.lockstep.codecs.outbox.PlaceOrderEncoder;
 import io.lockstep.codecs.outbox.PositionSide;
+import io.lockstep.codecs.outbox.RenewalRequestedEncoder;
 import io.lockstep.codecs.outbox.ResolveOrderEncoder;
 import io.lockstep.codecs.outbox.ShardInfoEncoder;
 import io.lockstep.codecs.outbox.SourceWelcomeEncoder;
@@ -64,6 +65,7 @@ public final class OutputEncoder extends VenueEncoder implements Outputs {
     private final LeaseShardEncoder leaseShard = new LeaseShardEncoder();
     private final LeaseOrderEncoder leaseOrder = new LeaseOrderEncoder();
     private final LeaseRenewedEncoder leaseRenewed = new LeaseRenewedEncoder();
+    private final RenewalRequestedEncoder renewalRequested = new RenewalRequestedEncoder();
     private final LeaseRefusedEncoder leaseRefused = new LeaseRefusedEncoder();
     private final PlaceOrderEncoder placeOrder = new PlaceOrderEncoder();
     private final CancelAttemptEncoder cancelAttempt = new CancelAttemptEncoder();
@@ -288,6 +290,15 @@ public final class OutputEncoder extends VenueEncoder implements Outputs {
                 .lastSequence(account.lastUnsettledSequence())
                 .shardCount(account.shardCount());
         say(account.holderSessionId(), leaseRenewed.encodedLength());
+    }
+
+    @Override
+    public void renewalRequested(Account account) {
+        renewalRequested
+                .wrapAndApplyHeader(buffer, 0, header)
+                .accountId(account.accountId())
+                .epoch(account.epoch());
+        say(account.holderSessionId(), renewalRequested.encodedLength());
     }
 
     @Override

@@ -87,7 +87,7 @@ final class PaperGateway {
         this.accountId = accountId;
         this.log = log;
         writer = new LogWriter(FIRST_SOURCE + accountId, 1, WINDOW);
-        ingress = log.open("GATEWAY:gateway-" + accountId, this::onMessage);
+        ingress = log.openGateway(this::onMessage);
         gate = new AssetRiskGate(KillFiles.none(accountId), LIMITS);
         session = new PaperSession(venue, market, CELL, "account-" + accountId);
         gateway = new AccountGateway(
@@ -178,16 +178,29 @@ final class PaperGateway {
         }
         header.wrap(buffer, offset);
         switch (header.templateId()) {
-            case PlaceOrderDecoder.TEMPLATE_ID ->
-                deferred.send(PlaceRequest.of(place.wrapAndApplyHeader(buffer, offset, header)), sender);
-            case CancelAttemptDecoder.TEMPLATE_ID -> onCancel(cancel.wrapAndApplyHeader(buffer, offset, header));
+            case PlaceOrderDecoder.TEMPLATE_ID -> {
+                if (place.wrapAndApplyHeader(buffer, offset, header).accountId() == accountId) {
+                    deferred.send(PlaceRequest.of(place), sender);
+                }
+            }
+            case CancelAttemptDecoder.TEMPLATE_ID -> {
+                if (cancel.wrapAndApplyHeader(buffer, offset, header).accountId() == accountId) {
+                    onCancel(cancel);
+                }
+            }
             case LeaseGrantedDecoder.TEMPLATE_ID -> {
                 final var granted = new LeaseGrantedDecoder().wrapAndApplyHeader(buffer, offset, header);
-                epoch = granted.epoch();
-                shardsToCome = granted.shardCount();
+                if (granted.accountId() == accountId) {
+                    epoch = granted.epoch();
+                    shardsToCome = granted.shardCount();
+                }
             }
-            case LeaseShardDecoder.TEMPLATE_ID ->
-                onShard(VenueShard.of(new LeaseShardDecoder().wrapAndApplyHeader(buffer, offset, header)));
+            case LeaseShardDecoder.TEMPLATE_ID -> {
+                final var shard = new LeaseShardDecoder().wrapAndApplyHeader(buffer, offset, header);
+                if (shard.accountId() == accountId) {
+                    onShard(VenueShard.of(shard));
+                }
+            }
             case LeaseLeverageDecoder.TEMPLATE_ID ->
                 hasWork |= gateway.extras().onMessage(nowNs, header, buffer, offset);
             default -> {} // a lease that has no end needs no more

@@ -46,6 +46,8 @@ final class VirtualLog implements OutputSink {
     private final Engine engine;
     private @Nullable EventTap tap;
     private final @Nullable VirtualCalculations calculations;
+    private final List<Session> gateways = new ArrayList<>();
+    private LogWriter.@Nullable Ingress gatewayIngress;
     private long outputCount;
     private int saidBytes;
     private long position;
@@ -103,6 +105,19 @@ final class VirtualLog implements OutputSink {
             append(id, buffer, offset, length);
             return true;
         };
+    }
+
+    /** All accounts share one session and get all its messages, because the engine would take a second session for a standby. */
+    LogWriter.Ingress openGateway(Session account) {
+        gateways.add(account);
+        if (gatewayIngress == null) {
+            gatewayIngress = open("GATEWAY:gateway", (buffer, offset, length) -> {
+                for (int i = 0; i < gateways.size(); i++) {
+                    gateways.get(i).onMessage(buffer, offset, length);
+                }
+            });
+        }
+        return gatewayIngress;
     }
 
     void append(long session, DirectBuffer buffer, int offset, int length) {

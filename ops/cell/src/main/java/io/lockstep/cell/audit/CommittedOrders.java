@@ -158,8 +158,15 @@ public final class CommittedOrders {
                         new ClientOrderId(cell, place.shardId(), place.orderId(), place.attempt()),
                         OwnerTags.ofOutput(place));
                 final String name = name(place.shardId(), place.orderId(), place.attempt());
-                attempts.putIfAbsent(
-                        name, new Attempt(place.causeTimeNs(), CommittedTerms.of(place), OrderState.PENDING, 0));
+                final CommittedTerms placed = CommittedTerms.of(place);
+                attempts.merge(
+                        name,
+                        new Attempt(place.causeTimeNs(), placed, OrderState.PENDING, 0),
+                        (first, _) -> new Attempt(
+                                first.causeTimeNs(),
+                                first.terms().restartedAt(placed.committedTimeNs()),
+                                first.state(),
+                                first.venueCode()));
             }
             case AttemptChangedDecoder.TEMPLATE_ID -> {
                 changed.wrapAndApplyHeader(buffer, offset, header);

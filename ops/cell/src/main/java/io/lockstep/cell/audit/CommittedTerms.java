@@ -32,6 +32,19 @@ record CommittedTerms(
                 place.deadlineNs());
     }
 
+    /** The engine restarts the deadline of a withheld exit when a standby takes over. */
+    CommittedTerms restartedAt(long timeNs) {
+        return new CommittedTerms(
+                side,
+                type,
+                timeInForce,
+                isPostOnly,
+                priceTicks,
+                quantityLots,
+                timeNs,
+                timeNs + deadlineNs - committedTimeNs);
+    }
+
     /**
      * Whether it is what arrived at the venue, in the venue's words.
      *

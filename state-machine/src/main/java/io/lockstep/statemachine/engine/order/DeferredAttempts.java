@@ -36,7 +36,7 @@ public final class DeferredAttempts {
                 continue;
             }
             if (isOutOfDate(order)) {
-                executions.withdraw(order);
+                executions.withdraw(order, NotSentCause.BACKSTOP);
                 return false;
             }
             if (plan.blocks(order)) {

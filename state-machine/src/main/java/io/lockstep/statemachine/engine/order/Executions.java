@@ -250,13 +250,20 @@ public final class Executions implements Leases.Listener {
      * of an order whose cancel was refused, which its holder was to find out, its successor learns by being asked.
      */
     @Override
-    public void onLeaseEnded(Account account) {
-        for (OutboxEntry entry = account.firstUnsettled(); entry != null; entry = entry.next()) {
+    public void onLeaseEnded(Account account, long firstUnsentSequence) {
+        OutboxEntry next;
+        for (OutboxEntry entry = account.firstUnsettled(); entry != null; entry = next) {
+            next = entry.next(); // an attempt that ends leaves the outbox
             final boolean isOfNextLease = entry.epoch() > account.epoch();
             if (entry.kind() == OutboxKind.PLACE
                     && !isOfNextLease
                     && entry.order().attempt.state == OrderState.PENDING) {
-                enter(entry.order(), OrderState.IN_DOUBT, ExecutionKind.IN_DOUBT);
+                if (entry.sequence() >= firstUnsentSequence
+                        && entry.order().role().isExit()) {
+                    withdraw(entry.order(), NotSentCause.LEASE_CHANGED);
+                } else {
+                    enter(entry.order(), OrderState.IN_DOUBT, ExecutionKind.IN_DOUBT);
+                }
             }
         }
         for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
@@ -267,9 +274,9 @@ public final class Executions implements Leases.Listener {
         }
     }
 
-    /** Ends a deferred attempt, which no gateway has seen. */
-    void withdraw(SyntheticOrder order) {
-        order.attempt.venueCode = NotSentCause.BACKSTOP.code();
+    /** Ends an attempt that no gateway has seen. */
+    void withdraw(SyntheticOrder order, NotSentCause cause) {
+        order.attempt.venueCode = cause.code();
         enter(order, OrderState.NOT_SENT, ExecutionKind.NOT_SENT);
     }
 

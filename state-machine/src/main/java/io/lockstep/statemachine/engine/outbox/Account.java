@@ -174,7 +174,7 @@ public final class Account {
         acknowledgedSequence = acknowledged;
     }
 
-    /** No gateway has received the entries from here on, because the holder has not renewed under the new leader; otherwise 0. */
+    /** No gateway has received the entries from here on, because the holder has not renewed since a leader change or an exit; otherwise 0. */
     public long firstWithheldSequence() {
         return firstWithheldSequence;
     }

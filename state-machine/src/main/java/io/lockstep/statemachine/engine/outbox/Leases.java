@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * expires, when its session closes, when its holder gives it back, or when the same gateway comes back in a new
  * session; what its holder may have sent and nobody answered is then in doubt.
  *
- * <p>A holder may have failed together with the leader. So after a leader change, new outbox entries are withheld until it renews. If it
+ * <p>A holder may have failed unnoticed. So after a leader change, and from each exit on, outbox entries are withheld until it renews. If it
  * stays silent, a standby gets the lease and those entries, which are not in doubt because no gateway has received them.
  */
 public final class Leases {
@@ -36,8 +36,12 @@ public final class Leases {
 
     /** Told when a lease ends, before another is granted. */
     public interface Listener {
-        /** Nobody acts for the account now; entries of the ended lease are still in its outbox. */
-        void onLeaseEnded(Account account);
+        /**
+         * Nobody acts for the account now; entries of the ended lease are still in its outbox.
+         *
+         * @param firstUnsentSequence the exits from here on count as not sent
+         */
+        void onLeaseEnded(Account account, long firstUnsentSequence);
     }
 
     private final EngineClock clock;
@@ -132,24 +136,28 @@ public final class Leases {
                         && clock.nowNs() - renewedNs >= MIN_SILENCE_NS);
     }
 
-    /** An order that has been cancelled meanwhile, as by a kill, stays with the old lease and is never sent. */
-    private static void moveWithheldToNextLease(Account account, int gatewayId) {
+    /** An order that has been cancelled meanwhile, as by a kill, stays with the old lease and is never sent. An exit's deadline restarts. */
+    private void moveWithheldToNextLease(Account account, int gatewayId) {
         for (OutboxEntry entry = account.first; entry != null; entry = entry.next) {
             if (account.withholds(entry)
                     && entry.epoch == account.epoch
                     && entry.order().goal() != SyntheticOrder.Goal.CANCEL) {
                 entry.epoch++;
                 entry.gatewayId = gatewayId;
+                if (entry.kind == OutboxKind.PLACE && entry.order().role().isExit() && outbox.guardsExits()) {
+                    entry.deadlineNs += clock.wallNs() - entry.committedNs;
+                    entry.committedNs = clock.wallNs();
+                }
             }
         }
     }
 
     /** Entries that an earlier term withheld count as delivered, because the log may have lost that term's end. */
-    public void onNewTerm(boolean hasStandby) {
+    public void onNewTerm() {
         for (int id = 0; id < accounts.end() && levels.has(Behaviour.STANDBY_TAKEOVER); id++) {
             final Account account = accounts.find(id);
             if (account != null && account.isLeased()) {
-                account.setWithheld(hasStandby ? account.lastSequence + 1 : 0, 0);
+                account.setWithheld(outbox.hasStandby() ? account.lastSequence + 1 : 0, 0);
             }
         }
     }
@@ -316,8 +324,9 @@ public final class Leases {
         account.setRefused(false);
         account.setNotSentCode(0);
         account.obstructedShards().clear();
+        final long firstWithheld = account.firstWithheldSequence;
         account.stopWithholding();
         out.leaseChanged(account);
-        listener.onLeaseEnded(account);
+        listener.onLeaseEnded(account, firstWithheld != 0 && outbox.guardsExits() ? firstWithheld : Long.MAX_VALUE);
     }
 }

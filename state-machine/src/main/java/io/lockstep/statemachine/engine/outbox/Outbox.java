@@ -6,6 +6,8 @@ import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.order.ExitPolicies;
 import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.session.Role;
+import io.lockstep.statemachine.engine.session.Sessions;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import org.jspecify.annotations.Nullable;
 
@@ -18,10 +20,12 @@ public final class Outbox {
     private final Outputs out;
     private final Levels levels;
     private final ExitPolicies policies;
+    private final Sessions sessions;
     private long causeTimeNs;
     private @Nullable OutboxEntry free;
 
-    public Outbox(EngineClock clock, Outputs out, Levels levels, ExitPolicies policies) {
+    public Outbox(EngineClock clock, Outputs out, Levels levels, ExitPolicies policies, Sessions sessions) {
+        this.sessions = sessions;
         this.policies = policies;
         this.clock = clock;
         this.out = out;
@@ -42,6 +46,9 @@ public final class Outbox {
     public OutboxEntry place(SyntheticOrder order, long placeWithinNs) {
         final OutboxEntry entry = append(OutboxKind.PLACE, order);
         entry.deadlineNs = entry.committedNs + placeWithinNs;
+        if (order.role().isExit() && guardsExits()) {
+            withholdFrom(order.shard().account(), entry.sequence);
+        }
         tell(entry, entry.sequence - 1);
         return entry;
     }
@@ -54,11 +61,38 @@ public final class Outbox {
         return entry;
     }
 
-    /** Asks for the order's latest attempt to be cancelled. */
+    /**
+     * Asks for the order's latest attempt to be cancelled. A stop may wait for the cancellation of a backstop or another exit, so a
+     * standby must be able to take over then too. The request itself is not delayed, because a successor can safely repeat it.
+     */
     public OutboxEntry cancel(SyntheticOrder order) {
         final OutboxEntry entry = append(OutboxKind.CANCEL, order);
+        final Account account = order.shard().account();
+        final boolean mayPrecedeExit = (order.isBackstop() || order.role().isExit()) && guardsExits();
+        if (mayPrecedeExit && account.firstWithheldSequence == entry.sequence) {
+            account.firstWithheldSequence++;
+        }
         tell(entry, entry.sequence - 1);
+        if (mayPrecedeExit) {
+            withholdFrom(account, entry.sequence + 1);
+        }
         return entry;
+    }
+
+    /** Whether exits are kept from a holder that may have failed, with which they would be in doubt. */
+    boolean guardsExits() {
+        return levels.has(Behaviour.WITHHELD_EXITS);
+    }
+
+    boolean hasStandby() {
+        return sessions.count(Role.GATEWAY) > 1;
+    }
+
+    private void withholdFrom(Account account, long sequence) {
+        if (account.firstWithheldSequence == 0 && account.isLeased() && hasStandby()) {
+            account.setWithheld(sequence, 0);
+            out.renewalRequested(account);
+        }
     }
 
     /** The request is answered: it is forgotten. */
