@@ -55,8 +55,7 @@ final class FundingWatch {
             double toleranceUnits = 0;
             for (FundingPayments.Paid paid :
                     evidence.world().venue(market).exchange().funding().history()) {
-                if (paid.listing().instrumentId() == market.id()
-                        && evidence.fills().hasFunding(market.id(), paid.timeNs())) {
+                if (paid.listing().instrumentId() == market.id()) {
                     final double perUnit =
                             -paid.ratePpb() / 1e9 * (double) paid.markTicks() / (double) market.ticksPerUsdt();
                     dueUnits += perUnit * (double) unitsAt(owner, paid.timeNs());
@@ -81,7 +80,7 @@ final class FundingWatch {
         final long netUnits = evidence.pnl().sum(owner.shardId(), each -> unitsAt(each, timeNs));
         // The payment is for the net position, so each owner's part also depends on the others' trades.
         final double netChange = (double) evidence.pnl().sum(owner.shardId(), each -> changeAround(each, timeNs));
-        if (netUnits == 0) {
+        if (netUnits == 0 || !evidence.fills().hasFunding(evidence.market(owner).id(), timeNs)) {
             // The venue pays nothing, and so reports no time. Or it has just liquidated the position, and the operator
             // gets the payment.
             return 2.0 * (largestUnits(owner::equals) + netChange);
