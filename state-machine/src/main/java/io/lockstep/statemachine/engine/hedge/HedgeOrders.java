@@ -174,9 +174,30 @@ final class HedgeOrders {
         if (isAtMarket || leg.failures > 1 || mustDisplace(position, leg, side, lots)) {
             proposal.market();
         } else {
-            proposal.limit(limitTicks(leg, side, slippagePpm(position, leg))).timeInForce(TimeInForce.IOC);
+            proposal.limit(limitTicks(leg, side, affordablePpm(position, leg, role, side, lots)))
+                    .timeInForce(TimeInForce.IOC);
         }
         return send(position, leg, proposal);
+    }
+
+    /** A purchase was admitted at the best price, but the wallet and the limits value it at its limit price. So the slippage may have to shrink. */
+    private long affordablePpm(HedgedPosition position, HedgeLeg leg, HedgeRole role, Side side, long lots) {
+        long ppm = slippagePpm(position, leg);
+        if (position.hasPhase() && side == Side.BUY && isAffordable(position, leg, role, lots, 0)) {
+            while (ppm > 0 && !isAffordable(position, leg, role, lots, ppm)) {
+                ppm /= 2;
+            }
+        }
+        return ppm;
+    }
+
+    private boolean isAffordable(HedgedPosition position, HedgeLeg leg, HedgeRole role, long lots, long slippagePpm) {
+        previews.forget();
+        final Proposal proposal = previews.submit(position.ownerId(), SyntheticOrder.NONE, leg.shard(), Side.BUY, lots)
+                .limit(limitTicks(leg, Side.BUY, slippagePpm))
+                .timeInForce(TimeInForce.IOC);
+        proposal.terms().moveToSteps(leg.shard().instrument().priceStepTicks());
+        return desk.preview(describe(proposal, leg, role)) == RejectReason.NONE;
     }
 
     /** Whether the owner's resting orders, such as a take-profit, leave no room for a reduction. Only a market order displaces them. */
