@@ -215,7 +215,8 @@ run_long_part() {
         wheels) "$home/lockstep" package && "$home/gateway-ingress/python/check" pytest -m package ;;
         package)
             "$home/lockstep" package && "$home/ops/package/check-three-machines" "$archive" &&
-                "$home/ops/package/check-restore" "$archive" && "$home/ops/package/check-bot-failover" "$archive"
+                "$home/ops/package/check-restore" "$archive" && "$home/ops/package/check-bot-failover" "$archive" &&
+                "$home/ops/package/check-services" "$home/target/lockstep_${version}_amd64.deb"
             ;;
         month)
             each=lockstep:$version
