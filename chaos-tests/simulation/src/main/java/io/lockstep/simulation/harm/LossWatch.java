@@ -216,14 +216,8 @@ final class LossWatch {
                 - lots;
         final long restLots = lots - Math.clamp(-partnerLots, Math.min(0, lots), Math.max(0, lots));
         final long valueUnits = market.valueOfUnits(ticks, evidence.pnl().units(owner));
-        // A leg with a feed may have its own true price, because a coarse tick lets two markets drift apart. If no leg
-        // has
-        // quotes, the cell may still know that price from a mark price.
-        final long unseenTicks = !evidence.world().market().isSilent(owner.shardId())
-                        || Protection.hasStalePrices(
-                                latest.get().shard(state), state.clock().nowNs())
-                ? evidence.ticks(owner) - ticks
-                : 0;
+        // The leg's true price is never wrong, although a coarse tick lets two markets drift apart.
+        final long unseenTicks = evidence.ticks(owner) - ticks;
         return sum.plus(valueUnits - valueUnits / BASIS_DIVISOR, valueUnits + valueUnits / BASIS_DIVISOR)
                 .plus(0, market.valueUnits(unseenTicks, lots))
                 .plus(0, market.valueUnits(ownTicks - ticks, restLots));
