@@ -11,6 +11,7 @@ import io.lockstep.process.net.Route;
 import io.lockstep.process.net.Trust;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLEncoder;
@@ -91,6 +92,22 @@ public final class HttpSender {
                     retryAfter(response.retryAfter(), text));
         }
         return response.body();
+    }
+
+    /** Connects as {@link #send} does, including the proxy and the TLS handshake, but sends no request. */
+    public void connect(String url) throws IOException {
+        final URI uri = URI.create(url);
+        final HttpURLConnection connection =
+                Route.ofEnvironment(trust, Route.usesTls(uri)).open(uri);
+        connection.setConnectTimeout((int) TIMEOUT.toMillis());
+        connection.setReadTimeout((int) TIMEOUT.toMillis());
+        try {
+            connection.connect();
+        } catch (IOException e) {
+            throw new IOException("cannot connect to " + uri.getAuthority() + ": " + e.getMessage(), e);
+        } finally {
+            connection.disconnect();
+        }
     }
 
     /** From the header, or from the body as Telegram sends it. A header with a date counts as none. */

@@ -18,7 +18,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -81,9 +80,7 @@ final class ChannelCheck implements Callable<Integer> {
     }
 
     private List<Destination> select(NotifySettings settings) {
-        final List<Destination> all = Stream.concat(
-                        settings.destinations().stream(), Stream.ofNullable(settings.heartbeat()))
-                .toList();
+        final List<Destination> all = settings.destinationsAndHeartbeat();
         final List<String> names =
                 all.stream().map(Destination::channelName).distinct().toList();
         for (final String name : channels) {

@@ -8,6 +8,8 @@ import io.lockstep.events.Cursor;
 import io.lockstep.events.EpochNanos;
 import io.lockstep.events.alerts.MonitorState;
 import io.lockstep.process.ProcessClock;
+import io.lockstep.process.redundancy.Takeover;
+import io.lockstep.process.status.StatusJson;
 import io.lockstep.process.status.StatusServer;
 import io.prometheus.client.CollectorRegistry;
 import java.io.IOException;
@@ -15,7 +17,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,6 +40,7 @@ public final class NotifyConnector implements Connector {
     private final NotifySettings settings;
     private final Function<Outbox, AlertSource> sources;
     private final StateFile file;
+    private final Map<String, Takeover.Fault> channelFaults = new ConcurrentSkipListMap<>();
     private volatile NotifierState standbyState;
     private volatile @Nullable Active active;
     private volatile Instant lastRoundAt = now();
@@ -57,9 +62,11 @@ public final class NotifyConnector implements Connector {
         return EpochNanos.toInstant(ProcessClock.epochNs());
     }
 
-    /** Adds the route for other instances, the channels' metrics, and their errors in {@code /health}. */
+    /** Adds the routes for other instances and for the redundancy check, the channels' metrics, and their errors in {@code /health}. */
     public void serve(StatusServer server, CollectorRegistry metrics) {
         server.route(STATE_PATH, this::respond);
+        server.show(
+                Takeover.ROUTE, _ -> StatusJson.write(new Takeover(List.copyOf(channelFaults.values()), List.of())));
         server.warnOf(this::warnings);
         metrics.register(new NotifyMetrics(this::channels));
     }
@@ -73,7 +80,8 @@ public final class NotifyConnector implements Connector {
     public void run(ConnectorState status) throws InterruptedException {
         final Election election = new Election(settings.instances().size(), settings.takeoverAfter(), now());
         try (StatusPoller<Election.Report> peers =
-                new StatusPoller<>(settings.instances(), STATE_PATH, Election.Report.class)) {
+                        new StatusPoller<>(settings.instances(), STATE_PATH, Election.Report.class);
+                ChannelWatch _ = new ChannelWatch(settings.destinationsAndHeartbeat(), channelFaults)) {
             long reportedDeliveries = 0;
             while (status.isRunning()) {
                 final Instant start = now();

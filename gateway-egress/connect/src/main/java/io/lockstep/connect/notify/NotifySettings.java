@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,6 +81,11 @@ public record NotifySettings(
             }
         }
         return addresses;
+    }
+
+    List<Destination> destinationsAndHeartbeat() {
+        return Stream.concat(destinations.stream(), Stream.ofNullable(heartbeat))
+                .toList();
     }
 
     boolean routes(Notification notification, Destination destination) {

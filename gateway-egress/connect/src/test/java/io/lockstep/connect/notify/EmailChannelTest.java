@@ -70,6 +70,14 @@ final class EmailChannelTest {
     }
 
     private static void send(int port, Notification notification, String... more) throws Exception {
+        Samples.send(settings(port, more), notification);
+    }
+
+    private static void check(MailpitServer server, String... more) throws Exception {
+        settings(server.port(), more).destinations().getFirst().check();
+    }
+
+    private static NotifySettings settings(int port, String... more) throws Exception {
         final List<String> settings = Stream.concat(
                         Stream.of(
                                 "host=127.0.0.1",
@@ -79,7 +87,7 @@ final class EmailChannelTest {
                         Stream.of(more))
                 .map(each -> "notify.email." + each)
                 .toList();
-        Samples.send(Samples.settings(settings), notification);
+        return Samples.settings(settings);
     }
 
     private static JsonNode messages(MailpitServer server) throws IOException {
@@ -129,6 +137,9 @@ final class EmailChannelTest {
             assertThatThrownBy(() -> send(server, halt, mode, trust, "user=lockstep", "password=hunter2"))
                     .hasMessageContaining("535")
                     .hasMessageNotContaining("hunter2");
+            assertThatThrownBy(() -> check(server, mode, "user=lockstep", password))
+                    .hasMessageContaining("certification path");
+            check(server, mode, trust, "user=lockstep", password);
             send(server, halt, mode, trust, "user=lockstep", password);
             assertThat(messages(server)).hasSize(1);
         }

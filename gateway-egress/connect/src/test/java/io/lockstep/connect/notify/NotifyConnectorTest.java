@@ -4,23 +4,32 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.DurableFiles;
+import io.lockstep.codecs.FreePorts;
 import io.lockstep.connect.runtime.ConnectorStatus;
 import io.lockstep.connect.runtime.ConnectorThread;
 import io.lockstep.events.Cursor;
 import io.lockstep.events.alerts.MonitorState;
 import io.lockstep.events.alerts.Notification;
+import io.lockstep.process.HostPort;
+import io.lockstep.process.redundancy.Takeover;
+import io.lockstep.process.status.StatusClient;
 import io.lockstep.process.status.StatusServer;
 import io.lockstep.services.Await;
 import io.lockstep.services.Server;
 import io.prometheus.client.CollectorRegistry;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
@@ -116,6 +125,29 @@ final class NotifyConnectorTest {
     private void haltAndAwait(String title) throws Exception {
         log.add(Samples.halt(title));
         Await.until(title, () -> delivered().contains("firing " + title));
+    }
+
+    @Test
+    void shouldReportAChannelThatItCannotReachWithoutSendingOnIt() throws Exception {
+        final int port = FreePorts.find(new int[] {0});
+        final Instance instance =
+                new Instance("a", 0, "notify.slack.url=http://127.0.0.1:" + port + HostedServices.SLACK_PATH);
+        try (StatusClient http = new StatusClient(Duration.ofSeconds(10))) {
+            final Callable<String> faults =
+                    () -> http.page(new HostPort("127.0.0.1", instance.server.port()), Takeover.ROUTE)
+                            .orElseThrow();
+            Await.until(
+                    "a fault",
+                    () -> faults.call().contains("cannot use the channel slack: cannot connect to 127.0.0.1:" + port));
+            assertThat(faults.call()).doesNotContain("SECRET", "webhook", "heartbeat");
+
+            try (ServerSocket slack = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+                Await.until("its end", () -> !faults.call().contains("slack"));
+                try (Socket check = slack.accept()) {
+                    assertThat(check.getInputStream()).isEmpty();
+                }
+            }
+        }
     }
 
     @Test

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * the orders. The paper venue, recordings and the history cache always take the live exchange's data.
  */
 public final class ExchangeNetwork {
-    static final String SECTION = "network";
+    public static final String SECTION = "network";
 
     private static final String GATEWAY = "gateway";
     private static final String FEED = "feed";

@@ -145,6 +145,8 @@ public final class SettingsOptions {
                 .forEach(name -> System.err.println("warning: " + SettingsFile.missingIncludeMessage(chosen, name)));
         if (parsed.isDeployment()) {
             ProcessInfo.startedWith(parsed.checksums());
+            ProcessInfo.readsFileWith(
+                    () -> SettingsFile.read(Firm.homeOf(chosen)).checksums());
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,7 +26,8 @@ final class Assessment {
     /** A sentence about the paper venue, which has no standby; empty without one. */
     private final String paperVenue;
 
-    Assessment(List<ProcessReport> reports) {
+    /** @param storedSettings see {@link Differences} */
+    Assessment(List<ProcessReport> reports, Function<DeployedProcess, Map<String, String>> storedSettings) {
         paperVenue = reports.stream()
                 .map(ProcessReport::process)
                 .filter(each -> each.kind() == ProcessKind.VENUE)
@@ -36,8 +38,9 @@ final class Assessment {
                 .filter(each -> each.process().kind() == ProcessKind.MEMBER)
                 .toList();
         links = new Links(members);
+        final Differences differences = new Differences(reports, storedSettings);
         services = Stream.of(Service.values())
-                .map(service -> new Replicas(service, reports, members, links))
+                .map(service -> new Replicas(service, reports, members, links, differences))
                 .filter(each -> !each.all.isEmpty())
                 .toList();
         machines = services.stream()
@@ -60,6 +63,7 @@ final class Assessment {
                     .filter(each ->
                             each.responds() || !links.hides(each.process().host()))
                     .forEach(each -> fault(replicas, each).ifPresent(problems::add));
+            replicas.difference.ifPresent(problems::add);
         }
         if (machines.size() == 1) {
             return new Redundancy(
@@ -76,10 +80,7 @@ final class Assessment {
                     "The cell has no notifier, so a failure sends no notification",
                     "Set a channel in connect.notify, and list two machines in deployment.connectors."));
         }
-        final List<String> endangered = services.stream()
-                .filter(this::endangersTrading)
-                .map(each -> each.service.label)
-                .toList();
+        final List<String> endangered = endangered();
         if (!endangered.isEmpty()) {
             return new Redundancy(
                     State.AT_RISK,
@@ -92,6 +93,18 @@ final class Assessment {
                 "Trading survives the loss of any one machine"
                         + (mayBeContainers ? ", if each address is a separate machine." : ".") + paperVenue,
                 problems);
+    }
+
+    /** A broken link hides other processes from only some machines, which must all list the same services. */
+    private List<String> endangered() {
+        final List<String> labels = services.stream()
+                .filter(each -> endangersTrading(each)
+                        || each.difference.filter(Problem::endangersTrading).isPresent())
+                .map(each -> each.service.label)
+                .toList();
+        return labels.contains(Service.CLUSTER.label) && !links.problems(true).isEmpty()
+                ? List.of(Service.CLUSTER.label)
+                : labels;
     }
 
     private static Predicate<DeployedProcess> on(String host) {
@@ -155,11 +168,16 @@ final class Assessment {
         } else if (!report.isHealthy()) {
             text = "is not ready";
         } else if (!unserved.isEmpty()) {
-            text = "cannot serve " + firstFew(unserved, ", ");
-            remedy = replicas.service == Service.BOTS
-                    ? "The bot fails only there: lockstep logs " + process.name()
-                            + " on that machine has the error. Install the same Python and packages as on the other machines."
-                    : "Check its log, and its machine's access to the exchange.";
+            text = "cannot serve " + firstFew(unserved, ", ")
+                    + report.sessionFailure().map(cause -> " (" + cause + ")").orElse("");
+            remedy = switch (replicas.service) {
+                case BOTS ->
+                    "The bot fails only there: lockstep logs " + process.name()
+                            + " on that machine has the error. Install the same Python and packages as on the other machines.";
+                case ORDERS ->
+                    "Correct its machine's access to the exchange, or its API key. lockstep account check there tests both.";
+                default -> "Check its log, and its machine's access to the exchange.";
+            };
         } else {
             return Optional.empty();
         }

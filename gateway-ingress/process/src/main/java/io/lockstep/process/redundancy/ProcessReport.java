@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.status.ClockOffset;
+import io.lockstep.process.status.ProcessInfo;
 import io.lockstep.process.status.StatusClient;
 import io.lockstep.process.status.StatusJson;
 import java.net.HttpURLConnection;
@@ -20,13 +21,15 @@ import org.jspecify.annotations.Nullable;
  * @param isReady by its {@code /health}
  * @param status null if it does not respond
  * @param clock null if it is unknown
+ * @param info null if it is unknown
  */
 public record ProcessReport(
         DeployedProcess process,
         boolean isReady,
         @Nullable JsonNode status,
         Takeover takeover,
-        @Nullable ClockOffset clock) {
+        @Nullable ClockOffset clock,
+        @Nullable ProcessInfo info) {
     static ProcessReport query(DeployedProcess process, StatusClient http) {
         return http.tryGet(process.status(), "/health")
                 .map(health -> complete(
@@ -43,7 +46,7 @@ public record ProcessReport(
     public static ProcessReport complete(
             DeployedProcess process, boolean isReady, @Nullable JsonNode status, StatusClient http) {
         if (status == null || Service.of(process).isEmpty()) {
-            return new ProcessReport(process, isReady, status, Takeover.NO_FAULTS, null);
+            return new ProcessReport(process, isReady, status, Takeover.NO_FAULTS, null, null);
         }
         return new ProcessReport(
                 process,
@@ -52,7 +55,10 @@ public record ProcessReport(
                 http.page(process.status(), Takeover.ROUTE)
                         .flatMap(json -> StatusJson.read(json, Takeover.class))
                         .orElse(Takeover.NO_FAULTS),
-                ClockOffset.measure(http, process.status()).orElse(null));
+                ClockOffset.measure(http, process.status()).orElse(null),
+                http.page(process.status(), ProcessInfo.ROUTE)
+                        .flatMap(json -> StatusJson.read(json, ProcessInfo.class))
+                        .orElse(null));
     }
 
     String label() {
@@ -132,6 +138,16 @@ public record ProcessReport(
                             !each.path("state").asText().equals("BACKOFF")));
         }
         return all;
+    }
+
+    /** The state of a gateway's first venue session that is down. */
+    Optional<String> sessionFailure() {
+        return list("accounts")
+                .map(each -> each.path("venue"))
+                .filter(session -> !session.path("up").asBoolean())
+                .map(session -> session.path("condition").asText())
+                .filter(condition -> !condition.isEmpty())
+                .findFirst();
     }
 
     /** A kill file is deliberate, so it is a fault only while the lease holder has none. */

@@ -44,17 +44,20 @@ public record Redundancy(State state, String text, List<Problem> problems) {
     }
 
     /** @param reports of a deployment's processes */
-    public static Redundancy of(List<ProcessReport> reports) {
-        return new Assessment(reports).result();
+    public static Redundancy of(List<ProcessReport> reports, StatusClient http) {
+        return new Assessment(reports, process -> Differences.storedSettings(process, http)).result();
     }
 
     /** Unreachable processes cost one timeout together. */
     public static Redundancy query(Deployment deployment, StatusClient http) {
-        return of(StatusClient.concurrently(
-                deployment.processes().stream()
-                        .filter(process -> Service.of(process).isPresent() || process.kind() == ProcessKind.VENUE)
-                        .toList(),
-                process -> ProcessReport.query(process, http)));
+        return of(
+                StatusClient.concurrently(
+                        deployment.processes().stream()
+                                .filter(process ->
+                                        Service.of(process).isPresent() || process.kind() == ProcessKind.VENUE)
+                                .toList(),
+                        process -> ProcessReport.query(process, http)),
+                http);
     }
 
     public List<String> lines() {

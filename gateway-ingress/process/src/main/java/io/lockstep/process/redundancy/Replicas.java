@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 final class Replicas {
     final Service service;
     final List<ProcessReport> all;
+    final Optional<Redundancy.Problem> difference;
     private final Map<DeployedProcess, Map<String, Boolean>> assignments = new HashMap<>();
 
     /** An assignment that no healthy process serves indicates an outage of the exchange, which has its own alerts. */
@@ -22,13 +23,19 @@ final class Replicas {
     private final List<ProcessReport> members;
     private final Links links;
 
-    Replicas(Service service, List<ProcessReport> reports, List<ProcessReport> members, Links links) {
+    Replicas(
+            Service service,
+            List<ProcessReport> reports,
+            List<ProcessReport> members,
+            Links links,
+            Differences differences) {
         this.service = service;
         this.members = members;
         this.links = links;
         all = reports.stream()
                 .filter(each -> each.process().kind() == service.kind && !each.lacksNotifier())
                 .toList();
+        difference = differences.problem(service, all);
         for (final ProcessReport report : all) {
             assignments.put(report.process(), report.isHealthy() ? report.assignments() : Map.of());
             assigned(report).entrySet().stream().filter(Map.Entry::getValue).forEach(each -> served.add(each.getKey()));

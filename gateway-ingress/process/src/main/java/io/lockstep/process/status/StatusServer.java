@@ -65,6 +65,9 @@ public final class StatusServer implements AutoCloseable {
         server.createContext(
                 ProcessInfo.ROUTE,
                 exchange -> answer(exchange, 200, "application/json", StatusJson.write(ProcessInfo.now())));
+        server.createContext(
+                ProcessInfo.STORED_ROUTE,
+                exchange -> answer(exchange, 200, "application/json", StatusJson.write(ProcessInfo.stored())));
         server.createContext("/health", exchange -> {
             final boolean healthy = isAlive.getAsBoolean() && isHealthy.get();
             final String more = warning.get();

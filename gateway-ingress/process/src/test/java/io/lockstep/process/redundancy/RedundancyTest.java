@@ -8,7 +8,9 @@ import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.redundancy.Redundancy.Problem;
 import io.lockstep.process.redundancy.Redundancy.State;
 import io.lockstep.process.status.ClockOffset;
+import io.lockstep.process.status.ProcessInfo;
 import io.lockstep.process.status.StatusJson;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,6 +23,7 @@ final class RedundancyTest {
     private static final String NOTIFIER = "{'connectors':[{'name':'notify','state':'STANDBY'}]}";
 
     private final Map<String, ProcessReport> cell = new TreeMap<>();
+    private final Map<String, Map<String, String>> files = new TreeMap<>();
 
     RedundancyTest() {
         place(ProcessKind.MEMBER, "{}", "a", "b", "c");
@@ -35,7 +38,7 @@ final class RedundancyTest {
         cell.values().removeIf(each -> each.process().kind() == kind);
         for (int i = 0; i < hosts.length; i++) {
             final DeployedProcess process = new DeployedProcess(kind, i + 1, new HostPort(hosts[i], 1));
-            cell.put(process.name(), new ProcessReport(process, true, null, Takeover.NO_FAULTS, null));
+            cell.put(process.name(), new ProcessReport(process, true, null, Takeover.NO_FAULTS, null, null));
             set(process.name(), true, status);
         }
     }
@@ -48,12 +51,20 @@ final class RedundancyTest {
                         isReady,
                         status == null ? null : StatusJson.tree(status.replace("'", "\"")),
                         Takeover.NO_FAULTS,
+                        null,
                         null));
     }
 
     private void report(String name, Takeover takeover, @Nullable ClockOffset clock) {
         cell.computeIfPresent(
-                name, (_, old) -> new ProcessReport(old.process(), old.isReady(), old.status(), takeover, clock));
+                name, (_, old) -> new ProcessReport(old.process(), old.isReady(), old.status(), takeover, clock, null));
+    }
+
+    private void run(String name, String version, Map<String, String> settings, int minutes) {
+        final ProcessInfo info = new ProcessInfo(
+                version, null, "7-0", Duration.ofMinutes(minutes).toNanos() / 1_000, settings);
+        cell.computeIfPresent(
+                name, (_, old) -> new ProcessReport(old.process(), true, old.status(), old.takeover(), null, info));
     }
 
     private void missChecks(String member, Integer... counts) {
@@ -61,7 +72,9 @@ final class RedundancyTest {
     }
 
     private Redundancy expect(State state, String... problems) {
-        final Redundancy found = Redundancy.of(List.copyOf(cell.values()));
+        final Redundancy found = new Assessment(
+                        List.copyOf(cell.values()), process -> files.getOrDefault(process.host(), Map.of()))
+                .result();
         assertThat(found.problems()).extracting(Problem::text).containsExactly(problems);
         assertThat(found.state()).isEqualTo(state);
         return found;
@@ -120,10 +133,41 @@ final class RedundancyTest {
         expect(State.AT_RISK, broken);
 
         List.of("member-3", "feed-2", "runner-2").forEach(name -> set(name, false, null));
-        expect(State.AT_RISK, broken);
+        assertThat(expect(State.AT_RISK, broken).text()).endsWith("At risk: the cluster.");
 
         missChecks("member-1", 0, 0, 1);
         expect(State.AT_RISK, "No process on c responds: member-3, feed-2, runner-2");
+    }
+
+    @Test
+    void shouldReportDifferentSettingsAtOnceOnlyIfTheFilesDiffer() {
+        final String different = "gateway-1 on a and gateway-2 on b run with different settings in the section gateway";
+        final Map<String, String> old = Map.of("gateway", "1", "deployment", "1");
+        final Map<String, String> edited = Map.of("gateway", "2", "deployment", "1");
+        files.putAll(Map.of("a", old, "b", edited));
+        run("gateway-1", "1", old, 60);
+        run("gateway-2", "1", Map.of("gateway", "1", "deployment", "2", "feed", "2"), 60);
+        expect(State.REDUNDANT);
+
+        run("gateway-2", "1", edited, 0);
+        assertThat(expect(State.AT_RISK, different).text()).endsWith("At risk: orders.");
+
+        files.put("a", edited);
+        expect(State.REDUNDANT);
+
+        run("gateway-2", "1", edited, 10);
+        expect(State.DEGRADED, different);
+    }
+
+    @Test
+    void shouldReportDifferentVersionsOnlyAfterTheRestartsHaveEnded() {
+        run("member-1", "1", Map.of("node", "1"), 60);
+        run("member-3", "2", Map.of("node", "2"), 30);
+        run("feed-1", "2", Map.of(), 9);
+        expect(State.REDUNDANT);
+
+        run("feed-1", "2", Map.of(), 10);
+        expect(State.DEGRADED, "member-1 on a and member-3 on c run different versions, 1 and 2");
     }
 
     @Test
@@ -170,9 +214,12 @@ final class RedundancyTest {
 
     @Test
     void shouldTellAnUnfitStandbyFromAnOutageOfTheExchange() {
-        set("gateway-2", true, ACCOUNT.replace("true", "false"));
+        set("gateway-2", true, ACCOUNT.replace("true", "false,'condition':'bad key'"));
         set("feed-1", true, "{'unserved':[{'instrument':4}]}");
-        expect(State.AT_RISK, "gateway-2 on b cannot serve account 7", "feed-1 on b cannot serve instrument 4");
+        expect(
+                State.AT_RISK,
+                "gateway-2 on b cannot serve account 7 (bad key)",
+                "feed-1 on b cannot serve instrument 4");
         set("gateway-1", true, ACCOUNT.replace("true", "false"));
         set("feed-2", true, BOOK.replace("SYNCED", "WAITING"));
         expect(State.REDUNDANT);

@@ -68,10 +68,24 @@ public final class Destination {
 
     /** Reads the secrets and loads libraries. It does not contact the service. */
     public void warmUp() throws IOException {
+        readSecrets();
+        channel.warmUp();
+    }
+
+    private void readSecrets() throws IOException {
         for (final CachedSecret secret : secrets) {
             secret.read();
         }
-        channel.warmUp();
+    }
+
+    /** Reads the secrets and connects to the service, which receives no message. Thread-safe. */
+    public void check() throws DeliveryException, InterruptedException {
+        try {
+            readSecrets();
+            channel.connect();
+        } catch (IOException | RuntimeException e) {
+            throw DeliveryException.redacted(e, secrets);
+        }
     }
 
     public void send(Message message) throws DeliveryException, InterruptedException {

@@ -1,10 +1,6 @@
 package io.lockstep.connect.notify.channel;
 
-import io.lockstep.connect.endpoint.CachedSecret;
-import io.lockstep.connect.endpoint.HttpSender;
 import io.lockstep.connect.endpoint.Section;
-import java.net.URI;
-import java.net.http.HttpRequest;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -89,14 +85,10 @@ public final class Destinations {
                 .toList();
     }
 
-    /** Requests the heartbeat URL, whatever the message; null if that is not set. */
+    /** Null if its URL is not set. */
     public static @Nullable Destination heartbeat(Section section) {
-        if (section.text("url").isEmpty()) {
-            return null;
-        }
-        final CachedSecret url = section.secret("url", HttpSender::parseUrl);
-        final HttpSender http = new HttpSender(section.trust());
-        return new Destination(
-                "heartbeat", "heartbeat", "", _ -> http.send(HttpRequest.newBuilder(URI.create(url.read()))), section);
+        return section.text("url").isEmpty()
+                ? null
+                : new Destination("heartbeat", "heartbeat", "", new HeartbeatChannel(section), section);
     }
 }

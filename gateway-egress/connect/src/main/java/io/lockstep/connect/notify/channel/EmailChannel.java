@@ -132,24 +132,50 @@ final class EmailChannel implements Channel {
         }
     }
 
+    /** It does not log in, because providers limit the rate of logins. */
+    @Override
+    public void connect() throws IOException, InterruptedException {
+        withSession(session -> {
+            session.getProperties().put("mail.smtp.auth", "false");
+            try (Transport transport = session.getTransport("smtp")) {
+                transport.connect(host, port, null, null);
+            }
+        });
+    }
+
     @Override
     public void send(Message message) throws IOException, InterruptedException {
+        withSession(session -> {
+            try {
+                send(message, session);
+            } catch (MessagingException e) {
+                if (oauth != null && !(e instanceof MailConnectException)) {
+                    oauth.discardToken();
+                }
+                throw e;
+            }
+        });
+    }
+
+    @FunctionalInterface
+    private interface Conversation {
+        void run(Session session) throws IOException, InterruptedException, MessagingException;
+    }
+
+    private void withSession(Conversation conversation) throws IOException, InterruptedException {
         final Proxy proxy = Route.ofEnvironment(trust, !security.equals("none")).proxyFor(host, port);
         String proxyFailure = "";
         try {
             if (proxy != null) {
                 try {
-                    send(message, session(proxy));
+                    conversation.run(session(proxy));
                     return;
                 } catch (MailConnectException e) { // many proxies tunnel only port 443
                     proxyFailure = ". Through the proxy " + proxy + ": " + describe(e);
                 }
             }
-            send(message, session(null));
+            conversation.run(session(null));
         } catch (MessagingException e) {
-            if (oauth != null) {
-                oauth.discardToken();
-            }
             throw new IOException("SMTP server " + host + ":" + port + ": " + describe(e) + proxyFailure, e);
         }
     }

@@ -31,6 +31,11 @@ final class NtfyChannel implements Channel {
     }
 
     @Override
+    public void connect() throws IOException {
+        http.connect(url);
+    }
+
+    @Override
     public void send(Message message) throws IOException, InterruptedException {
         final ObjectNode body = HttpSender.JSON
                 .createObjectNode()

@@ -18,6 +18,11 @@ final class SlackChannel implements Channel {
         http = new HttpSender(section.trust());
     }
 
+    @Override
+    public void connect() throws IOException {
+        http.connect(url.read());
+    }
+
     /** Slack reads angle brackets as links and mentions, also without mrkdwn. */
     @Override
     public void send(Message message) throws IOException, InterruptedException {

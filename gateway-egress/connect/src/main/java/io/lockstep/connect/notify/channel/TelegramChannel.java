@@ -23,6 +23,11 @@ final class TelegramChannel implements Channel {
     }
 
     @Override
+    public void connect() throws IOException {
+        http.connect(url);
+    }
+
+    @Override
     public void send(Message message) throws IOException, InterruptedException {
         final ObjectNode body = HttpSender.JSON
                 .createObjectNode()

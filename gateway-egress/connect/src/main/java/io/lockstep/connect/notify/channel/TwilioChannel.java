@@ -68,6 +68,11 @@ final class TwilioChannel implements Channel {
     }
 
     @Override
+    public void connect() throws IOException {
+        http.connect(url);
+    }
+
+    @Override
     public void send(Message message) throws IOException, InterruptedException {
         final String sid = queued != null && queued.messageId().equals(message.id()) ? queued.sid() : create(message);
         queued = null;

@@ -35,6 +35,11 @@ final class WebhookChannel implements Channel {
     }
 
     @Override
+    public void connect() throws IOException {
+        http.connect(url.read());
+    }
+
+    @Override
     public void send(Message message) throws IOException, InterruptedException {
         final List<Notification> data = message.notifications();
         final byte[] body = HttpSender.JSON.writeValueAsBytes(

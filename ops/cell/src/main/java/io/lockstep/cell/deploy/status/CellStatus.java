@@ -110,8 +110,7 @@ public record CellStatus(
                         : Headline.unknown(
                                 mode,
                                 "NO STRATEGY CAN TRADE: no leader responds. Unless the members are starting, start them with lockstep up"),
-                Redundancy.of(client.forAll(process ->
-                        client.report(process, rows.get(deployment.processes().indexOf(process))))));
+                client.redundancy(rows));
     }
 
     private static List<String> statuses(List<Row> rows, ProcessKind kind) {

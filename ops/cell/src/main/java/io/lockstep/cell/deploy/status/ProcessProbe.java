@@ -10,6 +10,7 @@ import io.lockstep.process.deployment.PortConflict;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.process.redundancy.ProcessReport;
+import io.lockstep.process.redundancy.Redundancy;
 import io.lockstep.process.status.ClockOffset;
 import io.lockstep.process.status.ProcessInfo;
 import io.lockstep.process.status.StatusClient;
@@ -59,8 +60,14 @@ public final class ProcessProbe implements AutoCloseable {
         return ClockOffset.measure(http, process.status());
     }
 
-    ProcessReport report(DeployedProcess process, CellStatus.Row row) {
-        return ProcessReport.complete(process, row.state() == Health.State.READY, row.status(), http);
+    /** @param rows in the order of the deployment's processes */
+    Redundancy redundancy(List<CellStatus.Row> rows) {
+        return Redundancy.of(
+                forAll(process -> {
+                    final CellStatus.Row row = rows.get(deployment.processes().indexOf(process));
+                    return ProcessReport.complete(process, row.state() == Health.State.READY, row.status(), http);
+                }),
+                http);
     }
 
     /** A process is down if another cell responds in its place. */
