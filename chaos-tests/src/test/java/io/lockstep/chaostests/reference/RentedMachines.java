@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,6 +26,8 @@ final class RentedMachines implements AutoCloseable {
     private final Path directory;
     private final Map<Integer, String> namespaces = new TreeMap<>();
     private final Map<Integer, String> addresses = new TreeMap<>();
+    private final Map<Integer, List<String>> environments = new TreeMap<>();
+    private final List<Path> mounts = new ArrayList<>();
     private int created;
 
     RentedMachines(Path directory) {
@@ -75,18 +78,39 @@ final class RentedMachines implements AutoCloseable {
         sh(machine, "ip address add %1$s/24 dev %2$s; ip link set %2$s up".formatted(address, bridge));
     }
 
+    /** Gives the machine's directory {@code data} a file system of its own, which a test can fill. */
+    void limitDisk(int machine) throws IOException {
+        final Path data = Files.createDirectories(disk(machine).resolve("data"));
+        SHELL.require(List.of("mount", "-t", "tmpfs", "-o", "size=1g", "disk", data.toString()));
+        mounts.add(data);
+    }
+
+    /** @param variables NAME=VALUE, for the commands of Lockstep that start from now on */
+    void setEnvironment(int machine, List<String> variables) {
+        environments.put(machine, variables);
+    }
+
+    void setLinks(int machine, boolean areUp) throws IOException {
+        sh(machine, "ip link set outer %1$s; ip link set exchange %1$s".formatted(areUp ? "up" : "down"));
+    }
+
     void destroy(int machine) throws IOException {
-        sh(machine, "ip link set outer down; ip link set exchange down");
+        setLinks(machine, false);
         powerOff(machine);
         SHELL.require(List.of("rm", "-rf", disk(machine).toString()));
     }
 
-    private void powerOff(int machine) throws IOException {
+    void killProcesses(int machine) throws IOException {
         SHELL.require(List.of(
                 "sh",
                 "-c",
-                "while p=$(ip netns pids $0) && [ -n \"$p\" ]; do kill -KILL $p; done; ip netns delete $0",
+                "while p=$(ip netns pids $0) && [ -n \"$p\" ]; do kill -KILL $p || true; done",
                 namespace(machine)));
+    }
+
+    private void powerOff(int machine) throws IOException {
+        killProcesses(machine);
+        SHELL.require(List.of("ip", "netns", "delete", namespace(machine)));
         namespaces.remove(machine);
     }
 
@@ -107,7 +131,10 @@ final class RentedMachines implements AutoCloseable {
     }
 
     Installation installation(int machine) {
-        return new Installation(Installation.current().home(), prefix(machine));
+        final List<String> words = new ArrayList<>(prefix(machine));
+        words.add("env");
+        words.addAll(environments.getOrDefault(machine, List.of()));
+        return new Installation(Installation.current().home(), words);
     }
 
     /** Each command has its own mounts, so the host's /etc/wireguard is unchanged. */
@@ -154,14 +181,14 @@ final class RentedMachines implements AutoCloseable {
                 .toList();
     }
 
-    private List<String> in(int machine, String script) {
+    List<String> in(int machine, String script) {
         return Stream.concat(
                         prefix(machine).stream(),
                         Stream.of("env", "-C", folder(machine).toString(), "sh", "-ec", script))
                 .toList();
     }
 
-    private Process spawn(String log, List<String> command) throws IOException {
+    Process spawn(String log, List<String> command) throws IOException {
         return new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
@@ -177,6 +204,9 @@ final class RentedMachines implements AutoCloseable {
     public void close() throws IOException {
         for (final int machine : List.copyOf(namespaces.keySet())) {
             powerOff(machine);
+        }
+        for (final Path mount : mounts) {
+            SHELL.require(List.of("umount", "--lazy", mount.toString()));
         }
     }
 }
