@@ -2,6 +2,7 @@ package io.lockstep.benchmarks.cell;
 
 import io.lockstep.benchmarks.cell.FailoverBench.Outcome;
 import io.lockstep.benchmarks.cell.FailoverBench.Takeover;
+import io.lockstep.benchmarks.cell.MachineLossBench.Roles;
 import io.lockstep.benchmarks.measure.BenchOptions;
 import io.lockstep.benchmarks.measure.Figures;
 import io.lockstep.benchmarks.measure.Machine;
@@ -50,7 +51,7 @@ public final class FailoverCommand implements Callable<Integer> {
             names = "--machines",
             paramLabel = "N",
             description =
-                    "Number of lost machines (default: 10; 0 with --quick, --kills or --graceful). Without --kills, only these are measured.")
+                    "Number of lost machines for each role (default: 6; 0 with --quick, --kills or --graceful). Without --kills, only these are measured.")
     private @Nullable Integer machines;
 
     @Option(
@@ -96,7 +97,7 @@ public final class FailoverCommand implements Callable<Integer> {
         if (count < 1) {
             throw new IOException("--kills must be at least 1, but is " + kills);
         }
-        final int losses = options.orDefault(machines, kills == null && !isGraceful ? 10 : 0, 0);
+        final int losses = options.orDefault(machines, kills == null && !isGraceful ? 6 : 0, 0);
         if (losses < 0) {
             throw new IOException("--machines must not be negative, but is " + losses);
         }
@@ -138,12 +139,18 @@ public final class FailoverCommand implements Callable<Integer> {
         final MachineLossBench.Outcome outcome = MachineLossBench.run(directory, losses, settings, System.err::println);
         figures.say(
                 "losses",
-                "A cell from init on three loopback addresses holds a position, alternately spot and USD-M. The leader, the active gateway"
-                        + " and a feed get SIGSTOP, and the price falls between the stop and its backstop. machineMillis: the median"
-                        + " time until the stop arrives at the venue. leader: until the new leader's first log entry.");
-        figures.add("failover.machineMillis", outcome.stopMillis(), "ms");
-        figures.add("failover.machine.maxMillis", outcome.maxStopMillis(), "ms");
-        figures.add("failover.machine.leaderMillis", outcome.leaderMillis(), "ms");
+                "A cell from init on three loopback addresses holds a position, alternately spot and USD-M. A member, a gateway and a"
+                        + " feed get SIGSTOP, and the price falls between the stop and its backstop. The figures are median times until"
+                        + " the stop arrives at the venue. machineMillis: the machine had the leader and the active gateway (max: the"
+                        + " longest; leader: until the new leader's first log entry). ofGateway, ofLeader: it had only one of them."
+                        + " ofFeed: it had neither. worstMachineMillis: the largest of these four medians.");
+        figures.add("failover.worstMachineMillis", outcome.worstMedianMillis(), "ms");
+        figures.add("failover.machineMillis", outcome.medianMillis(Roles.LEADER_AND_GATEWAY), "ms");
+        figures.add("failover.machine.maxMillis", outcome.maxMillis(Roles.LEADER_AND_GATEWAY), "ms");
+        figures.add("failover.machine.leaderMillis", outcome.leaderMillis(Roles.LEADER_AND_GATEWAY), "ms");
+        figures.add("failover.machine.ofGatewayMillis", outcome.medianMillis(Roles.GATEWAY), "ms");
+        figures.add("failover.machine.ofLeaderMillis", outcome.medianMillis(Roles.LEADER), "ms");
+        figures.add("failover.machine.ofFeedMillis", outcome.medianMillis(Roles.FEED), "ms");
         figures.add("failover.machine.losses", losses, "machines");
         return outcome.report();
     }

@@ -9,7 +9,6 @@ import io.lockstep.cell.ChildProcess;
 import io.lockstep.cell.Harness;
 import io.lockstep.cell.ThisMachine;
 import io.lockstep.cell.TradingCell;
-import io.lockstep.cell.audit.LeaderTerms;
 import io.lockstep.cell.audit.VenueLedgerFile;
 import io.lockstep.cell.deploy.Shell;
 import io.lockstep.chaostests.reference.Installation;
@@ -31,15 +30,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Freezes the leader, the active gateway and a feed together, and moves the price through a stop. Their ports stay open, so peers see only silence. */
+/** Freezes a member, a gateway and a feed together, and moves the price through a stop. Their ports stay open, so peers see only silence. */
 final class MachineLossBench {
     private static final Duration WARM_UP = Duration.ofSeconds(5);
     private static final String TIMEOUTS = "timeouts are now ";
@@ -48,8 +48,57 @@ final class MachineLossBench {
     /** Relative to a price of 60,000: halfway between the stop and its backstop. */
     private static final String CROSSED_LEVEL = "0.975";
 
-    /** The median times from a loss to the new leader's first entry and to the stop's arrival at the venue, and the latter's maximum. */
-    record Outcome(double leaderMillis, double stopMillis, double maxStopMillis, CellReport report) {}
+    /** The roles of the lost machine. It has a follower if not the leader, the standby if not the active gateway, and always a feed. */
+    enum Roles {
+        LEADER_AND_GATEWAY(true, true),
+        GATEWAY(false, true),
+        LEADER(true, false),
+        FEED(false, false);
+
+        private final boolean hasLeader;
+        private final boolean hasActiveGateway;
+
+        Roles(boolean hasLeader, boolean hasActiveGateway) {
+            this.hasLeader = hasLeader;
+            this.hasActiveGateway = hasActiveGateway;
+        }
+    }
+
+    /** @param stopMillis from the loss to the stop's arrival at the venue */
+    record Loss(Roles roles, long lostNs, double stopMillis) {}
+
+    record Outcome(List<Loss> losses, CellReport report) {
+        double medianMillis(Roles roles) {
+            return Median.of(of(roles).mapToDouble(Loss::stopMillis).toArray());
+        }
+
+        double maxMillis(Roles roles) {
+            return of(roles).mapToDouble(Loss::stopMillis).max().orElseThrow();
+        }
+
+        double worstMedianMillis() {
+            return Stream.of(Roles.values())
+                    .mapToDouble(this::medianMillis)
+                    .max()
+                    .orElseThrow();
+        }
+
+        /** The median time from a loss to the new leader's first entry. */
+        double leaderMillis(Roles roles) {
+            return Median.of(of(roles)
+                    .mapToLong(Loss::lostNs)
+                    .mapToDouble(
+                            lostNs -> (Objects.requireNonNull(report.terms().after(lostNs))
+                                                    .beganNs()
+                                            - lostNs)
+                                    / 1e6)
+                    .toArray());
+        }
+
+        private Stream<Loss> of(Roles roles) {
+            return losses.stream().filter(loss -> loss.roles() == roles);
+        }
+    }
 
     private final TradingCell trading;
     private final Cell cell;
@@ -62,37 +111,32 @@ final class MachineLossBench {
     }
 
     /** @param settings of every member, PATH=VALUE */
-    static Outcome run(Path directory, int losses, List<String> settings, Consumer<String> progress)
+    static Outcome run(Path directory, int rounds, List<String> settings, Consumer<String> progress)
             throws IOException {
         try (StatusClient http = new StatusClient(Duration.ofSeconds(10));
                 TradingCell trading = new TradingCell(init(directory, settings), progress, false)) {
             final MachineLossBench bench = new MachineLossBench(trading, http);
-            final long[] lostNs = new long[losses];
-            final double[] stopMillis = new double[losses];
-            for (int i = 0; i < losses; i++) {
-                final int shardId = i % 2;
-                bench.awaitRedundancy(shardId);
-                bench.openPosition(shardId);
-                bench.awaitCalm();
-                lostNs[i] = bench.loseMachine(shardId);
-                stopMillis[i] = (bench.stopArrivalNs(lostNs[i]) - lostNs[i]) / 1e6;
-                progress.accept(String.format(
-                        "lost machine %d of %d: the stop arrived after %,.0f ms", i + 1, losses, stopMillis[i]));
+            final List<Loss> losses = new ArrayList<>();
+            for (int round = 0; round < rounds; round++) {
+                for (final Roles roles : Roles.values()) {
+                    final Loss loss = bench.measure(roles, round % 2);
+                    losses.add(loss);
+                    progress.accept(String.format(
+                            "round %d of %d, lost %s: the stop arrived after %,.0f ms",
+                            round + 1, rounds, roles, loss.stopMillis()));
+                }
             }
             bench.awaitRedundancy(0);
-            final CellReport report = trading.finish();
-            final double[] leaderMillis = new double[losses];
-            for (int i = 0; i < losses; i++) {
-                final LeaderTerms.Term term =
-                        Objects.requireNonNull(report.terms().after(lostNs[i]));
-                leaderMillis[i] = (term.beganNs() - lostNs[i]) / 1e6;
-            }
-            return new Outcome(
-                    Median.of(leaderMillis),
-                    Median.of(stopMillis),
-                    DoubleStream.of(stopMillis).max().orElseThrow(),
-                    report);
+            return new Outcome(losses, trading.finish());
         }
+    }
+
+    private Loss measure(Roles roles, int shardId) throws IOException {
+        awaitRedundancy(shardId);
+        openPosition(shardId);
+        awaitCalm();
+        final long lostNs = loseMachine(roles, shardId);
+        return new Loss(roles, lostNs, (stopArrivalNs(lostNs) - lostNs) / 1e6);
     }
 
     private static Cell init(Path directory, List<String> settings) throws IOException {
@@ -173,14 +217,20 @@ final class MachineLossBench {
     }
 
     /** Returns the time of the loss, after the stop has ended and the lost processes have been started again. */
-    private long loseMachine(int shardId) throws IOException {
+    private long loseMachine(Roles roles, int shardId) throws IOException {
         trading.await("a leader", () -> trading.leader() != null);
         final int holder = trading.observer()
                 .ask(host -> host.state().shards().get(shardId).account().holderGatewayId());
+        final CellProcess leader = Objects.requireNonNull(trading.leader());
+        final int index =
+                roles.hasActiveGateway ? holder - 1 : holder % cell.gateways().size();
         final List<CellProcess> lost = List.of(
-                Objects.requireNonNull(trading.leader()),
-                cell.gateways().get(holder - 1),
-                cell.feeds().get(holder - 1));
+                cell.members().stream()
+                        .filter(member -> member.equals(leader) == roles.hasLeader)
+                        .findFirst()
+                        .orElseThrow(),
+                cell.gateways().get(index),
+                cell.feeds().get(index));
         final long lostNs = ProcessClock.epochNs();
         try {
             for (final CellProcess process : lost) {
