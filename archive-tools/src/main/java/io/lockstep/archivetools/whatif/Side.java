@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
+import org.agrona.collections.Long2LongHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** One of two engines that are told the same: what it says to the present entry, byte for byte, and what it went by. */
@@ -41,6 +42,8 @@ final class Side implements RiskTrace, StrategyTrace {
     private final List<Reason> reasons = new ArrayList<>();
     private final List<Checked> refusing = new ArrayList<>();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final PlaceOrderDecoder place = new PlaceOrderDecoder();
+    private final Long2LongHashMap lastSequences = new Long2LongHashMap(0);
     private @Nullable EngineState state;
     private @Nullable Shard checked;
     private int length;
@@ -74,10 +77,19 @@ final class Side implements RiskTrace, StrategyTrace {
         refusing.clear();
     }
 
+    /** The engine repeats an attempt that it has withheld. */
+    private boolean isNew(PlaceOrderDecoder attempt) {
+        final long last = lastSequences.get(attempt.accountId());
+        lastSequences.put(attempt.accountId(), Math.max(last, attempt.sequence()));
+        return attempt.sequence() > last;
+    }
+
     void onOutput(DirectBuffer buffer, int offset, int outputLength) {
         header.wrap(buffer, offset);
         final int type = header.templateId();
-        placed += type == PlaceOrderDecoder.TEMPLATE_ID ? 1 : 0;
+        placed += type == PlaceOrderDecoder.TEMPLATE_ID && isNew(place.wrapAndApplyHeader(buffer, offset, header))
+                ? 1
+                : 0;
         cancelled += type == CancelAttemptDecoder.TEMPLATE_ID ? 1 : 0;
         refused += type == ProposalRejectedDecoder.TEMPLATE_ID ? 1 : 0;
         if (isStrict || isDecision(type)) {
