@@ -47,6 +47,7 @@ final class Side implements RiskTrace, StrategyTrace {
     private @Nullable EngineState state;
     private @Nullable Shard checked;
     private int length;
+    private long lastCommittedNs;
     private long placed;
     private long cancelled;
     private long refused;
@@ -77,11 +78,15 @@ final class Side implements RiskTrace, StrategyTrace {
         refusing.clear();
     }
 
-    /** The engine repeats an attempt that it has withheld. */
+    /** The engine repeats an attempt that it has withheld. A variant reuses sequences after a deviation, so the time counts too. */
     private boolean isNew(PlaceOrderDecoder attempt) {
-        final long last = lastSequences.get(attempt.accountId());
-        lastSequences.put(attempt.accountId(), Math.max(last, attempt.sequence()));
-        return attempt.sequence() > last;
+        final boolean isNew = attempt.sequence() > lastSequences.get(attempt.accountId())
+                || attempt.committedTimeNs() > lastCommittedNs;
+        if (isNew) {
+            lastSequences.put(attempt.accountId(), attempt.sequence());
+            lastCommittedNs = attempt.committedTimeNs();
+        }
+        return isNew;
     }
 
     void onOutput(DirectBuffer buffer, int offset, int outputLength) {
