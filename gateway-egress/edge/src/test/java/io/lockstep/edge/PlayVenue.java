@@ -138,6 +138,8 @@ final class PlayVenue {
 
     void withdraw(String asset, long units) {
         writer.commit(writer.begin(new TransferReportEncoder())
+                .accountId(0)
+                .epoch(epochs.getOrDefault(0, 0L))
                 .transactionId(++trades)
                 .amountUnits(-units)
                 .venueTimeNs(cell.nowNs())
