@@ -70,8 +70,8 @@ final class IdentityTest {
             cluster.await(
                     "a warning",
                     () -> page(cluster, leader, "/health")
-                            .contains("member " + follower.id()
-                                    + " has durability = forced, but this member has replicated"));
+                            .matches("(?s).*member " + follower.id()
+                                    + " \\(\\S+\\) has durability = forced, but this member has replicated.*"));
             cluster.await("the follower to join", () -> !follower.isInElection());
             assertThat(StatusPages.status(cluster.address(), follower.id()).cellIdentity())
                     .isEqualTo(identity);
