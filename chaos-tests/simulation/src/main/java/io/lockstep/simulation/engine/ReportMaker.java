@@ -171,6 +171,7 @@ final class ReportMaker {
         final int account = chance.oneIn(40) ? 63 : chance.below(SmallWorld.ACCOUNTS);
         final int shard = chance.oneIn(40) ? 77 : chance.below(SmallWorld.SHARDS);
         final String asset = chance.of(SmallWorld.ASSETS);
+        final ModelAccount known = model.world().accounts.get(account);
         return switch (chance.below(7)) {
             case 6 -> margin(shard);
             case 0 ->
@@ -184,7 +185,7 @@ final class ReportMaker {
             case 1 ->
                 new Input.Transfer(
                         account,
-                        model.world().accounts.get(account) instanceof ModelAccount known ? known.epoch : 1,
+                        known == null ? 1 : known.epoch,
                         transaction(),
                         asset,
                         chance.isWild() && chance.oneIn(12)
