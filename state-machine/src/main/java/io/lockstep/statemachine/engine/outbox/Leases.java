@@ -37,7 +37,7 @@ public final class Leases {
     /** Told when a lease ends, before another is granted. */
     public interface Listener {
         /**
-         * Nobody acts for the account now; entries of the ended lease are still in its outbox.
+         * The account has no lease holder now; entries of the ended lease are still in its outbox.
          *
          * @param firstUnsentSequence the exits from here on count as not sent
          */
