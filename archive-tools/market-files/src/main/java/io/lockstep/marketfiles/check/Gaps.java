@@ -21,37 +21,46 @@ final class Gaps {
     /** By their length. */
     private final Map<Long, Gap> gaps = new TreeMap<>();
 
+    /** The gaps whose lengths did not fit into the map. */
+    private long otherCount;
+
+    private long otherLongestNs;
+    private long otherBeginNs;
+
     void add(long beginNs, long endNs) {
         final long lengthNs = endNs - beginNs;
-        Gap gap = gaps.get(lengthNs);
-        if (gap == null) {
-            gap = new Gap();
-            gap.firstBeginNs = beginNs;
-            gaps.put(
-                    gaps.size() < LENGTHS_MAX
-                            ? lengthNs
-                            : gaps.keySet().iterator().next(),
-                    gap);
+        if (gaps.size() < LENGTHS_MAX || gaps.containsKey(lengthNs)) {
+            final Gap gap = gaps.computeIfAbsent(lengthNs, _ -> new Gap());
+            gap.firstBeginNs = gap.count++ == 0 ? beginNs : gap.firstBeginNs;
+            return;
         }
-        gap.count++;
+        otherCount++;
+        if (lengthNs > otherLongestNs) {
+            otherLongestNs = lengthNs;
+            otherBeginNs = beginNs;
+        }
     }
 
     long count() {
-        return gaps.values().stream()
-                .filter(gap -> gap.count < CLOSING_HOURS)
-                .mapToLong(gap -> gap.count)
-                .sum();
+        return otherCount
+                + gaps.values().stream()
+                        .filter(gap -> gap.count < CLOSING_HOURS)
+                        .mapToLong(gap -> gap.count)
+                        .sum();
     }
 
     /** The longest one. */
     String text() {
-        long longestNs = 0;
+        long longestNs = otherLongestNs;
+        long beginNs = otherBeginNs;
         for (final Map.Entry<Long, Gap> entry : gaps.entrySet()) {
-            longestNs = entry.getValue().count < CLOSING_HOURS ? entry.getKey() : longestNs;
+            if (entry.getValue().count < CLOSING_HOURS && entry.getKey() > longestNs) {
+                longestNs = entry.getKey();
+                beginNs = entry.getValue().firstBeginNs;
+            }
         }
-        final Gap longest = gaps.get(longestNs);
-        return longest == null
+        return longestNs == 0
                 ? "none"
-                : "the longest " + EventText.length(longestNs) + " from " + EventText.time(longest.firstBeginNs);
+                : "the longest " + EventText.length(longestNs) + " from " + EventText.time(beginNs);
     }
 }

@@ -13,6 +13,11 @@ public interface MarketFile {
     /** What was found out about how it is written: for people. */
     List<String> description();
 
+    /** The columns with a recognised name from which nothing is read. */
+    default List<String> unusedColumns() {
+        return List.of();
+    }
+
     /**
      * @param all the instruments of all files that are read together
      * @param numbers for each of {@link #instruments()}, its place among all

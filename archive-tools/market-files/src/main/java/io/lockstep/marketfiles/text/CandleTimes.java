@@ -35,10 +35,10 @@ final class CandleTimes {
     }
 
     /** Returns false if it replaced a close time that is missing or too early, as Binance has it for hours in which trading was halted. */
-    boolean fromBoth(CandleRow candle, long openNs, long lastNs) {
+    boolean fromBoth(CandleRow candle, long openNs, long lastNs, TimeGrid grid) {
         if (lastNs > openNs) {
             candle.openTimeNs = openNs;
-            candle.closeTimeNs = end(openNs, lastNs);
+            candle.closeTimeNs = end(openNs, grid.fit(lastNs));
             return true;
         }
         if (intervalNs == 0) {

@@ -5,8 +5,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Which column of a table means what. */
 final class Columns {
@@ -60,10 +62,12 @@ final class Columns {
     }
 
     /** The same, but that nothing means this. */
-    Columns without(Column column) {
+    Columns without(Column... meanings) {
         final Columns columns = new Columns(names);
         System.arraycopy(places, 0, columns.places, 0, places.length);
-        columns.places[column.ordinal()] = NOWHERE;
+        for (final Column column : meanings) {
+            columns.places[column.ordinal()] = NOWHERE;
+        }
         return columns;
     }
 
@@ -170,15 +174,37 @@ final class Columns {
                 && TIMES_OF_FUNDING.contains(Column.simple(name(ofTime())));
     }
 
+    /** Whether each row is a trade: a ticker or a list of payments may have a price and a volume too. */
+    boolean areOfTrades() {
+        return has(Column.PRICE)
+                && has(Column.QUANTITY)
+                && !areOfPayments()
+                && !Column.simple(name(Column.PRICE)).equals("rate")
+                && (place(Column.QUANTITY) != place(Column.VOLUME) || has(Column.SIDE) || has(Column.BUYER_IS_MAKER));
+    }
+
     /** As the table calls it. */
     String name(Column column) {
         return has(column) ? names.get(place(column)) : column.toString();
     }
 
-    /** Each that rows of a kind are read from, as {@code time = open_time}. */
-    String meanings(TableKind kind) {
+    /** The names of the columns with prices, quantities or rates that have none of the used meanings. */
+    List<String> unused(Predicate<Column> isUsed) {
+        return Stream.concat(Column.NUMBERS.stream(), Stream.of(Column.INDEX_PRICE))
+                .filter(this::has)
+                .map(this::place)
+                .filter(place ->
+                        Arrays.stream(Column.values()).noneMatch(each -> place(each) == place && isUsed.test(each)))
+                .distinct()
+                .sorted()
+                .map(names::get)
+                .toList();
+    }
+
+    /** Each that is read, as {@code time = open_time}. */
+    String meanings(Predicate<Column> isUsed) {
         return Arrays.stream(Column.values())
-                .filter(column -> has(column) && kind.uses(column))
+                .filter(column -> has(column) && isUsed.test(column))
                 .map(column -> column + " = " + name(column))
                 .collect(Collectors.joining(", "));
     }

@@ -38,8 +38,8 @@ final class FeatherBatches {
         this.terms = terms;
     }
 
-    /** Empty unless the file has Freqtrade's columns, ascending times, and only numbers that fit the units. */
-    static Optional<FeatherBatches> read(Path path, SourceInstrument terms) {
+    /** Empty unless the file has Freqtrade's columns, ascending times that need no correction, and only numbers that fit the units. */
+    static Optional<FeatherBatches> read(Path path, SourceInstrument terms, TimeGrid grid) {
         try (ArrowFile file = ArrowFile.open(path)) {
             require(file.names().equals(NAMES));
             final FeatherBatches batches = new FeatherBatches(path, terms);
@@ -47,7 +47,7 @@ final class FeatherBatches {
             for (int batch = 0; batch < file.batches(); batch++) {
                 final long[][] columns = batches.decode(file, batch);
                 for (final long timeNs : columns[0]) {
-                    require(timeNs > previousNs);
+                    require(timeNs > previousNs && grid.fit(timeNs) == timeNs);
                     previousNs = timeNs;
                 }
                 batches.decoded.add(new SoftReference<>(new PackedColumns(columns)));

@@ -15,7 +15,12 @@ final class FileNames {
     private static final Pattern BINANCE =
             Pattern.compile("([A-Z0-9]+(?:_(?:PERP|\\d{6}))?)-(?!USD)(?:[a-zA-Z]+|\\d+[a-z]+)-\\d{4}-\\d{2}.*");
 
-    private static final Pattern PAIR = Pattern.compile("(?<![A-Z0-9])([A-Z0-9]{2,12}?[-_/]?(?:"
+    /** In drift_ETH-PERP and dydx_BTC-USD, the first word is no coin, and the second is no quote asset. */
+    private static final String NO_PREFIX = "(?![A-Z0-9]+[-_](?:BTC|ETH|BNB)[-_](?:PERP|USD))";
+
+    private static final Pattern PERPETUAL = Pattern.compile("(?i)(?<![A-Z0-9])([A-Z0-9]+)[-_]PERP(?![A-Z0-9])");
+
+    private static final Pattern PAIR = Pattern.compile("(?<![A-Z0-9])" + NO_PREFIX + "([A-Z0-9]{2,12}?[-_/]?(?:"
             + String.join("|", InstrumentName.QUOTE_ASSETS) + ")(?:_PERP|-SWAP| PERPETUAL|\\.P)?)(?![A-Z0-9])");
     private static final Pattern FIRST_WORD = Pattern.compile("[\\p{L}\\p{N}]+");
     private static final Pattern INVERSE = Pattern.compile("[A-Z0-9]+USD_(?:PERP|\\d{6})");
@@ -80,13 +85,17 @@ final class FileNames {
                         .matches();
     }
 
-    /** The symbol, or whatever word the name begins with. */
+    /** The symbol, the word before {@code -PERP}, or whatever word the name begins with. */
     static String symbol(String name) {
         final String pair = pair(name);
         if (pair != null) {
             return pair;
         }
         final String file = file(name);
+        final Matcher perpetual = PERPETUAL.matcher(file);
+        if (perpetual.find()) {
+            return perpetual.group(1).toUpperCase(Locale.ROOT);
+        }
         final Matcher word = FIRST_WORD.matcher(file);
         return word.find() ? word.group().toUpperCase(Locale.ROOT) : file;
     }

@@ -13,6 +13,7 @@ record Layout(
         char separator,
         long firstLine,
         TableKind kind,
+        SideData side,
         Columns columns,
         Spelling spelling,
         SampleTimes times,
@@ -27,6 +28,16 @@ record Layout(
      * @param contractUnits the base asset in one contract, in 10^-8; 0 if the table does not show it
      */
     record Hints(@Nullable String origin, @Nullable String ticker, long contractUnits) {}
+
+    boolean uses(Column column) {
+        return kind.uses(column) || side.uses(column, columns);
+    }
+
+    /** For a spot pair, whose table may have the funding rates and mark prices of its perpetual. */
+    Layout withoutSideData() {
+        return new Layout(
+                separator, firstLine, kind, SideData.NONE, columns, spelling, times, exponents, intervalNs, hints);
+    }
 
     /** Null for candles of a fixed length. */
     @Nullable

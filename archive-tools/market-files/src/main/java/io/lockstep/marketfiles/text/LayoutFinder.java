@@ -96,10 +96,13 @@ final class LayoutFinder {
         }
     }
 
-    /** Freqtrade stores funding rates as candles whose open is the rate. */
+    /** Freqtrade stores funding rates as candles whose open is the rate, and whose other values are 0. */
     private Columns withFunding(Columns columns) {
         final boolean isFunding = FileNames.isFreqtradeFunding(file.name()) && columns.has(Column.OPEN);
-        return isFunding ? columns.renamed(Column.OPEN, Column.FUNDING_RATE) : columns;
+        return isFunding
+                ? columns.renamed(Column.OPEN, Column.FUNDING_RATE)
+                        .without(Column.HIGH, Column.LOW, Column.CLOSE, Column.VOLUME, Column.QUANTITY)
+                : columns;
     }
 
     private Optional<TableKind> kind(Columns columns) {
@@ -150,19 +153,24 @@ final class LayoutFinder {
         }
         final long firstLine = data.getFirst().line();
         final Spelling spelling = SpellingFinder.find(file, separator, firstLine, columns, options);
-        final SampleTimes times = SampleTimes.of(data, columns, new TimeText(spelling.dateOrder(), options.zone()));
+        final SampleTimes times = SampleTimes.of(
+                data, columns, new TimeText(spelling.dateOrder(), options.zone()), found.kind() == TableKind.CANDLES);
         final NumberText numbers = new NumberText(spelling.hasDecimalComma());
         final ContractVolumes volumes = new ContractVolumes(data, numbers);
         final Columns used = options.columns().containsKey(Column.VOLUME) ? columns : volumes.inBaseAsset(columns);
+        final long intervalNs = intervalNs(found.kind(), times, columns);
+        final Columns readable =
+                StatedUnits.isRateAnnual(columns) ? columns.without(Column.FUNDING_RATE, Column.MARK_PRICE) : columns;
         return new Layout(
                 separator,
                 firstLine,
                 found.kind(),
+                options.kind() == null ? SideData.of(found.kind(), readable, intervalNs, data, numbers) : SideData.NONE,
                 used,
                 spelling,
                 times,
                 Exponents.of(data, used, numbers),
-                intervalNs(found.kind(), times, columns),
+                intervalNs,
                 new Layout.Hints(found.origin(), found.ticker(), volumes.contractUnits(used)));
     }
 

@@ -3,6 +3,7 @@ package io.lockstep.marketfiles.text;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.marketfiles.events.Candle;
 import io.lockstep.marketfiles.events.FundingSchedule;
+import io.lockstep.marketfiles.events.MarketEvent;
 import io.lockstep.marketfiles.events.MarketListener;
 import io.lockstep.marketfiles.events.SourceInstrument;
 import java.util.Arrays;
@@ -266,13 +267,21 @@ final class RowReader {
                 numbers.parseRounded(rows.bytes(), rows.begin(place), rows.end(place), Candle.QUOTE_VOLUME_EXPONENT));
     }
 
-    private void setTimes(long timeNs) {
+    private void setTimes(long statedNs) {
+        final TimeGrid grid = layout.times().grid();
+        final long timeNs = grid.fit(statedNs);
+        if (timeNs != statedNs) {
+            warnings.add(RowWarnings.Kind.OFF_GRID, rows.line(), "");
+        }
         if (!columns.has(Column.CLOSE_TIME)) {
             candleTimes.fromOpen(candle, timeNs);
         } else if (!columns.has(Column.TIME)) {
             candleTimes.fromClose(candle, timeNs);
         } else if (!candleTimes.fromBoth(
-                candle, timeNs, otherTimes.resolve(otherTime(Column.CLOSE_TIME), timeNs + 1, 1))) {
+                candle,
+                timeNs,
+                otherTimes.resolve(otherTime(Column.CLOSE_TIME), statedNs + 1, 1),
+                timeNs == statedNs ? TimeGrid.NONE : grid)) {
             warnings.add(RowWarnings.Kind.CLOSE_TIME, rows.line(), "it is not after the open time");
         }
     }
@@ -290,6 +299,36 @@ final class RowReader {
         return true;
     }
 
+    /** Reads the mark price beside a row's candle, quote or trade. Returns false if the field is empty or invalid. */
+    boolean readSideMark(MarketEvent main, SourceInstrument terms, MarketListener listener) {
+        final boolean isAtOpen =
+                layout.kind() == TableKind.CANDLES && layout.side().marks() == SideData.Marks.AT_ROW_TIME;
+        try {
+            return readMark(
+                    isAtOpen ? main.openTimeNs() : main.timeNs(), main.instrument(), terms.priceExponent(), listener);
+        } catch (IllegalArgumentException e) {
+            warnings.add(RowWarnings.Kind.SIDE_DATA, rows.line(), columns.name(column) + ": " + e.getMessage());
+            return false;
+        }
+    }
+
+    /** Adds the funding rate beside a row's prices, unless the field is empty. */
+    void addRate(RateColumn rates) {
+        try {
+            final long rate = number(Column.FUNDING_RATE, RATE_EXPONENT);
+            if (rate != NumberText.NONE) {
+                final long nextNs = columns.has(Column.NEXT_FUNDING) ? nextFundingNs() : 0;
+                rates.add(timeNs(), rate(rate), nextNs, statedIntervalNs());
+            }
+        } catch (IllegalArgumentException e) {
+            warnings.add(RowWarnings.Kind.SIDE_DATA, rows.line(), columns.name(column) + ": " + e.getMessage());
+        }
+    }
+
+    private long statedIntervalNs() {
+        return columns.has(Column.FUNDING_HOURS) ? StatedUnits.intervalNs(rows.text(place(Column.FUNDING_HOURS))) : 0;
+    }
+
     /** Adds the funding payment that the row reports or announces, if any. */
     void addPayment(FundingSchedule schedule) {
         try {
@@ -297,11 +336,7 @@ final class RowReader {
                     ? timeNs()
                     : columns.has(Column.NEXT_FUNDING) ? nextFundingNs() : 0;
             if (dueNs != 0) {
-                schedule.add(
-                        dueNs,
-                        columns.has(Column.FUNDING_HOURS)
-                                ? StatedUnits.intervalNs(rows.text(place(Column.FUNDING_HOURS)))
-                                : 0);
+                schedule.add(dueNs, statedIntervalNs());
             }
         } catch (IllegalArgumentException _) {
             // An invalid row is reported when its event is read.

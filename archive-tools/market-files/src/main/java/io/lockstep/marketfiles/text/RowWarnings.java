@@ -14,6 +14,8 @@ final class RowWarnings {
         ONE_SIDED("%s with an empty bid or ask cannot be traded on that side"),
         NO_VOLUME("%s with an empty volume count as having none"),
         CLOSE_TIME("replaced an impossible close time in %s"),
+        OFF_GRID("moved the time of %s to the start of the candle, from which it differs slightly"),
+        SIDE_DATA("skipped an invalid mark price or funding rate in %s"),
         ROUNDED("rounded the prices of %s");
 
         private final String text;

@@ -15,36 +15,42 @@ import java.util.TreeMap;
  * @param intervalNs the shortest regular step between two rows; 0 if all rows have the same time
  */
 record SampleTimes(
-        String firstText, long firstNs, boolean isAscending, boolean isNewestFirst, long intervalNs, List<Long> allNs) {
+        String firstText,
+        long firstNs,
+        boolean isAscending,
+        boolean isNewestFirst,
+        long intervalNs,
+        List<Long> allNs,
+        TimeGrid grid) {
     /** One row with an odd time causes at most this many odd steps. */
     private static final int ODD_STEPS = 2;
 
-    static SampleTimes of(List<SampleRow> data, Columns columns, TimeText times) {
-        final NavigableMap<Long, Integer> steps = new TreeMap<>();
-        final List<Long> all = new ArrayList<>();
+    /** @param areCandles whether times that are slightly off the grid of a usual interval are moved onto it */
+    static SampleTimes of(List<SampleRow> data, Columns columns, TimeText times, boolean areCandles) {
+        final List<Long> stated = new ArrayList<>();
         String firstText = "";
-        long first = TimeText.NONE;
-        long last = TimeText.NONE;
+        for (final SampleRow row : data) {
+            final long time = timeNs(times, text(row, columns));
+            if (time != TimeText.NONE) { // not a row of units, or a total
+                firstText = stated.isEmpty() ? text(row, columns) : firstText;
+                stated.add(time);
+            }
+        }
+        final TimeGrid grid = areCandles ? TimeGrid.of(stated) : TimeGrid.NONE;
+        final List<Long> all = stated.stream().map(grid::fit).toList();
+        final NavigableMap<Long, Integer> steps = new TreeMap<>();
         int forward = 0;
         int back = 0;
-        for (final SampleRow row : data) {
-            final String text = text(row, columns);
-            final long time = timeNs(times, text);
-            if (time == TimeText.NONE) {
-                continue; // a row of units, or a total
+        for (int i = 1; i < all.size(); i++) {
+            final long step = all.get(i) - all.get(i - 1);
+            if (step != 0) {
+                steps.merge(Math.abs(step), 1, Integer::sum);
+                forward += step > 0 ? 1 : 0;
+                back += step > 0 ? 0 : 1;
             }
-            if (first == TimeText.NONE) {
-                firstText = text;
-                first = time;
-            } else if (time != last) {
-                steps.merge(Math.abs(time - last), 1, Integer::sum);
-                forward += time > last ? 1 : 0;
-                back += time > last ? 0 : 1;
-            }
-            last = time;
-            all.add(time);
         }
-        return new SampleTimes(firstText, first, back == 0, back > forward, intervalNs(steps), all);
+        final long first = all.isEmpty() ? TimeText.NONE : all.getFirst();
+        return new SampleTimes(firstText, first, back == 0, back > forward, intervalNs(steps), all, grid);
     }
 
     /**

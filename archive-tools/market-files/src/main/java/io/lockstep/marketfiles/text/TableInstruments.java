@@ -1,5 +1,7 @@
 package io.lockstep.marketfiles.text;
 
+import io.lockstep.marketfiles.events.EventSource;
+import io.lockstep.marketfiles.events.EventText;
 import io.lockstep.marketfiles.events.FundingSchedule;
 import io.lockstep.marketfiles.events.Market;
 import io.lockstep.marketfiles.events.SourceInstrument;
@@ -8,7 +10,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.ToIntBiFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,6 +26,8 @@ final class TableInstruments {
     private final TextOptions options;
     private final List<SourceInstrument> found = new ArrayList<>();
     private final List<FundingSchedule> schedules = new ArrayList<>();
+    private final List<RateColumn> rates = new ArrayList<>();
+    private final RowWarnings warnings;
 
     /** The symbol of rows without one; null if neither the header nor the file name has one. */
     private final @Nullable String commonSymbol;
@@ -33,6 +39,7 @@ final class TableInstruments {
         this.file = file;
         this.layout = layout;
         this.options = options;
+        warnings = new RowWarnings(file);
         columns = layout.hints().ticker() == null
                 ? layout.columns()
                 : layout.columns().without(Column.SYMBOL);
@@ -44,6 +51,11 @@ final class TableInstruments {
         }
         if (found.isEmpty()) {
             add("", "");
+        }
+        for (int i = 0; i < found.size(); i++) {
+            for (final long timeNs : payments(i).keySet()) {
+                schedules.get(i).add(timeNs, 0);
+            }
         }
     }
 
@@ -77,6 +89,34 @@ final class TableInstruments {
         });
     }
 
+    private NavigableMap<Long, Long> payments(int index) {
+        return found.get(index).market() == Market.SPOT
+                ? new TreeMap<>()
+                : rates.get(index).payments();
+    }
+
+    /** Adds the payments that a column of rates gives for the wanted instruments. */
+    EventSource withPayments(EventSource table, List<SourceInstrument> wanted, List<Integer> numbers) {
+        final List<WithPayments.Payment> payments = new ArrayList<>();
+        final List<String> remarks = warnings.lines();
+        for (int i = 0; i < found.size(); i++) {
+            final int index = found.size() == 1 ? 0 : indexOf(found.get(i), wanted);
+            if (index < 0) {
+                continue;
+            }
+            payments(i)
+                    .forEach((timeNs, ratePpb) ->
+                            payments.add(new WithPayments.Payment(timeNs, numbers.get(index), ratePpb)));
+            if (rates.get(i).isIntervalAssumed()) {
+                remarks.add(file.name() + ": " + columns.name(Column.FUNDING_RATE) + " of "
+                        + wanted.get(index).symbol() + " is read as a payment every "
+                        + EventText.length(rates.get(i).intervalNs())
+                        + ". For another interval, add a column funding_interval_hours");
+            }
+        }
+        return new WithPayments(table, payments, remarks);
+    }
+
     private SymbolColumn column(ToIntBiFunction<String, String> numbers) {
         return new SymbolColumn(
                 columns.place(Column.EXCHANGE),
@@ -95,12 +135,15 @@ final class TableInstruments {
     private void scan() throws IOException {
         final SymbolColumn column = column(this::add);
         try (Rows rows = new Rows(file, layout.separator())) {
-            final RowReader reader = new RowReader(rows, layout, options, new RowWarnings(file), 0);
+            final RowReader reader = new RowReader(rows, layout, options, warnings, 0);
             while (rows.next()) {
                 if (rows.line() >= layout.firstLine() && column.isIn(rows) && !rows.isEmpty() && hasTime(rows)) {
                     final int index = column.number(rows);
                     if (index >= 0) {
                         reader.addPayment(schedules.get(index));
+                    }
+                    if (index >= 0 && layout.side().hasPayments()) {
+                        reader.addRate(rates.get(index));
                     }
                 }
             }
@@ -132,6 +175,7 @@ final class TableInstruments {
         }
         found.add(instrument);
         schedules.add(new FundingSchedule());
+        rates.add(new RateColumn());
         return found.size() - 1;
     }
 

@@ -54,14 +54,15 @@ public enum TableKind {
 
     /**
      * Whether it is most likely. Updates of a book have prices and quantities, as trades do, and something more; lists of funding
-     * payments may have the mark price of each.
+     * payments may have the mark price of each, and trades may have both.
      */
     boolean isLikely(Columns columns) {
         return isPossible(columns)
                 && switch (this) {
                     case DEPTH ->
                         columns.has(Column.UPDATE_ID) || columns.has(Column.IS_SNAPSHOT) || columns.has(Column.IS_ASK);
-                    case MARKS -> !columns.areOfPayments();
+                    case MARKS -> !columns.areOfPayments() && !columns.areOfTrades();
+                    case FUNDING -> !columns.areOfTrades();
                     default -> true;
                 };
     }

@@ -33,11 +33,16 @@ final class TextSource implements EventSource {
     private final SymbolColumn symbols;
     private final @Nullable String quantityWarning;
     private final MarketEvent event = new MarketEvent();
+    /** The second event of a row that has a mark price beside its main data. */
+    private final MarketEvent following = new MarketEvent();
+
+    private final MarketEvent swapped = new MarketEvent();
 
     /** Null if events are ordered by their time alone. */
     private final @Nullable ArrivalOrder arrivals;
 
     private long validRows;
+    private boolean hasFollowing;
 
     /** Whether {@link #rows} stands at a row that belongs to the next event. */
     private boolean isRowLeft;
@@ -73,6 +78,11 @@ final class TextSource implements EventSource {
 
     @Override
     public boolean next() throws IOException {
+        if (hasFollowing) {
+            hasFollowing = false;
+            following.tell(event);
+            return true;
+        }
         while (isRowLeft || nextRow()) {
             isRowLeft = false;
             final long timeNs = rowTimeNs();
@@ -130,12 +140,25 @@ final class TextSource implements EventSource {
                     : reader.read(timeNs, instrument, instruments.get(instrument), event);
             if (!hasEvent) {
                 warnings.add(Kind.NO_PRICE, rows.line(), "");
+            } else if (layout.side().marks() != SideData.Marks.NONE) {
+                readSideMark(instrument);
             }
             validRows++;
             return hasEvent;
         } catch (IllegalArgumentException e) {
             skipInvalid(e);
             return false;
+        }
+    }
+
+    /** The two events of a row keep the direction of the table's time. */
+    private void readSideMark(int instrument) {
+        hasFollowing = reader.readSideMark(event, instruments.get(instrument), following);
+        if (hasFollowing
+                && (following.timeNs() < event.timeNs()) != layout.times().isNewestFirst()) {
+            event.tell(swapped);
+            following.tell(event);
+            swapped.tell(following);
         }
     }
 

@@ -2,6 +2,7 @@ package io.lockstep.marketfiles.text;
 
 import io.lockstep.marketfiles.events.EventSource;
 import io.lockstep.marketfiles.events.EventText;
+import io.lockstep.marketfiles.events.Market;
 import io.lockstep.marketfiles.events.MarketFile;
 import io.lockstep.marketfiles.events.SourceInstrument;
 import io.lockstep.marketfiles.events.SourceListing;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A text file with a table that is understood. */
@@ -32,11 +34,12 @@ public final class TextTable implements MarketFile {
     private TextTable(TextFile file, Layout layout, TextOptions options) throws IOException {
         this.file = file;
         this.options = options;
-        this.layout = layout;
         stated = new TableInstruments(file, layout, options);
         final List<SourceInstrument> all = stated.all();
         ownSymbol = all.size() == 1 && stated.areNamed() ? all.getFirst().symbol() : null;
         instruments = options.symbol() == null ? all : select(options.symbol(), all, file);
+        this.layout =
+                instruments.stream().allMatch(each -> each.market() == Market.SPOT) ? layout.withoutSideData() : layout;
     }
 
     /** The option names a table's only instrument, and selects among several. */
@@ -141,7 +144,11 @@ public final class TextTable implements MarketFile {
 
     @Override
     public long firstTimeNs() {
-        return layout.times().isAscending() ? layout.times().firstNs() : Long.MIN_VALUE;
+        // A payment or a mark price can precede the first row's time by less than a candle.
+        final long earlierNs = layout.side().equals(SideData.NONE) ? 0 : TimeUnit.DAYS.toNanos(1);
+        return layout.times().isAscending() && layout.times().firstNs() != TimeText.NONE
+                ? layout.times().firstNs() - earlierNs
+                : Long.MIN_VALUE;
     }
 
     @Override
@@ -152,7 +159,10 @@ public final class TextTable implements MarketFile {
         if (layout.hints().origin() != null) {
             lines.add("no header; column order as in " + layout.hints().origin());
         }
-        lines.add("columns: " + columns.meanings(layout.kind()));
+        lines.add("columns: " + columns.meanings(layout::uses));
+        if (!unusedColumns().isEmpty()) {
+            lines.add("columns that are not used: " + String.join(", ", unusedColumns()));
+        }
         lines.add("the time " + layout.times().firstText() + " is "
                 + EventText.time(layout.times().firstNs()));
         if (layout.intervalNs() > 0 && !columns.hasBothCandleTimes()) {
@@ -162,6 +172,11 @@ public final class TextTable implements MarketFile {
         }
         lines.add(layout.spelling().hasDecimalComma() ? "decimal commas" : "decimal points");
         return lines;
+    }
+
+    @Override
+    public List<String> unusedColumns() {
+        return layout.columns().unused(layout::uses);
     }
 
     private String format() {
@@ -190,16 +205,21 @@ public final class TextTable implements MarketFile {
                 all,
                 stated.column(instruments, numbers),
                 StatedUnits.quantityWarning(layout, stated.countsContracts(), instruments.getFirst()));
-        return new OrderedSource(source, source::place, options.isSorted());
+        final EventSource ordered = new OrderedSource(source, source::place, options.isSorted());
+        return layout.side().hasPayments() ? stated.withPayments(ordered, instruments, numbers) : ordered;
     }
 
     private Optional<FeatherBatches> regularBatches(SourceInstrument terms) {
         final boolean mayBeRegular = file.format() == Format.FEATHER
                 && layout.kind() == TableKind.CANDLES
+                && layout.side().equals(SideData.NONE)
                 && layout.months() == null
                 && options.columns().isEmpty();
         return mayBeRegular
-                ? batches.computeIfAbsent(terms, _ -> FeatherBatches.read(file.path(), terms))
+                ? batches.computeIfAbsent(
+                        terms,
+                        _ -> FeatherBatches.read(
+                                file.path(), terms, layout.times().grid()))
                 : Optional.empty();
     }
 

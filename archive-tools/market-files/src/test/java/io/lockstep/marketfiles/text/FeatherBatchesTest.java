@@ -55,14 +55,15 @@ final class FeatherBatchesTest {
             Files.copy(Objects.requireNonNull(in), file);
         }
 
-        final FeatherBatches batches = FeatherBatches.read(file, new SourceInstrument("SHIBUSDT", Market.SPOT, -8, 0))
+        final FeatherBatches batches = FeatherBatches.read(
+                        file, new SourceInstrument("SHIBUSDT", Market.SPOT, -8, 0), TimeGrid.NONE)
                 .orElseThrow();
 
         assertThat(column(batches.readAgain(1), 1))
                 .hasSize(500)
                 .startsWith(1_414L)
                 .isEqualTo(column(batches.get(1), 1));
-        assertThat(FeatherBatches.read(file, new SourceInstrument("SHIBUSDT", Market.SPOT, -7, 0)))
+        assertThat(FeatherBatches.read(file, new SourceInstrument("SHIBUSDT", Market.SPOT, -7, 0), TimeGrid.NONE))
                 .isEmpty();
     }
 }
