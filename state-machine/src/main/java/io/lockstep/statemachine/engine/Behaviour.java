@@ -386,7 +386,11 @@ public enum Behaviour {
     COMPLETE_EXITS(
             11,
             "A close of a whole shard also takes what a cancelled entry still fills. A trade that another owner ends stays closed, even if its own close had begun or it was below the minimum order. A limit target waits in the engine if a farther one leaves it less than the minimum order.",
-            "The close left that quantity with another owner. A target that had waited behind a reversal opened the trade again. The limit target missed its price.");
+            "The close left that quantity with another owner. A target that had waited behind a reversal opened the trade again. The limit target missed its price."),
+    FUNDING_FORECASTS(
+            11,
+            "spot-perp and perp-perp have the parameter forecastNs. If it is set, they forecast funding from its average, and close only if the expected loss exceeds the fees of a round trip.",
+            "They expected one payment's rate to last, and paid more in fees than they earned.");
 
     private final int level;
     private final String what;

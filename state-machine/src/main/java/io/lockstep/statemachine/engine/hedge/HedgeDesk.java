@@ -216,6 +216,12 @@ public final class HedgeDesk {
         for (int i = 0; i < positions.end(); i++) {
             policies.onLevelRaised(positions.get(i));
         }
+        for (int id = 0; id < state.strategies().end(); id++) {
+            final StrategySlot slot = state.strategies().find(id);
+            if (slot != null && slot.strategy() instanceof PairStrategy pair) {
+                pair.onLevel();
+            }
+        }
     }
 
     /** The behaviour level has been raised: the engine takes over the included pairs, with their orders. */

@@ -18,8 +18,8 @@ final class ExchangePrices {
 
     private static final int SPOT_DIVISOR = 10;
 
-    /** 0.03%, in the units of {@link FundingRates}. */
-    private static final int FUNDING_DIFFERENCE = 30_000;
+    /** 0.3%, in the units of {@link FundingRates}. One such payment is enough for the forecast of {@code perp-perp}. */
+    private static final int FUNDING_DIFFERENCE = 300_000;
 
     private final FairPrices common;
     private final List<String> extra;

@@ -11,10 +11,30 @@ import java.util.stream.Stream;
 public enum IncludedKind {
     PERP_PERP(
             Map.of("targetLots", 1),
-            Map.of("firstFeePpm", "2bp", "secondFeePpm", "5bp", "holdNs", "7d", "staleAfterNs", "10s")),
+            Map.of(
+                    "firstFeePpm",
+                    "2bp",
+                    "secondFeePpm",
+                    "5bp",
+                    "forecastNs",
+                    "14d",
+                    "holdNs",
+                    "14d",
+                    "staleAfterNs",
+                    "10s")),
     SPOT_PERP(
             Map.of("targetLots", 1),
-            Map.of("firstFeePpm", "10bp", "secondFeePpm", "5bp", "holdNs", "30d", "staleAfterNs", "10s")),
+            Map.of(
+                    "firstFeePpm",
+                    "10bp",
+                    "secondFeePpm",
+                    "5bp",
+                    "forecastNs",
+                    "14d",
+                    "holdNs",
+                    "30d",
+                    "staleAfterNs",
+                    "10s")),
     MARKET_MAKER(
             Map.of("maxPositionLots", 1, "quantityLots", 4),
             Map.of("halfSpreadPpm", "3bp", "skewPpm", "1bp", "requotePpm", "2bp", "requoteIntervalNs", "10s")),

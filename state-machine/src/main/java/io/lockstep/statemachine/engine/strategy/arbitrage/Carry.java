@@ -7,6 +7,7 @@ import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.strategy.Parameter;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a pair is expected to earn, in parts per million of its value: the funding of {@code holdNs}, and the basis, less
@@ -27,6 +28,7 @@ final class Carry {
     private final Parameter holdNs;
     private final Parameter firstFeePpm;
     private final Parameter secondFeePpm;
+    private @Nullable FundingForecast forecast;
 
     Carry(StrategyContext context, Pair pair, PriceSource prices, Execution execution) {
         this.context = context;
@@ -40,6 +42,36 @@ final class Carry {
         // A feed that does not know fees tells 0: these say what they are. 0 is as the instrument says.
         firstFeePpm = context.parameter("firstFeePpm", 0, -PPM, PPM);
         secondFeePpm = context.parameter("secondFeePpm", 0, -PPM, PPM);
+    }
+
+    /** Adds a parameter and variables, which the snapshots of earlier behaviour levels do not have. */
+    void declareForecast() {
+        if (forecast == null && context.has(Behaviour.FUNDING_FORECASTS)) {
+            forecast = new FundingForecast(context);
+        }
+    }
+
+    /** To be called before each decision. A difference between two perpetuals seldom lasts, unlike the rate of one against spot. */
+    void observeFunding(long nowUnits) {
+        if (forecast != null
+                && forecast.isEnabled()
+                && prices.hasFundingRate(pair.first())
+                && prices.hasFundingRate(pair.second())) {
+            forecast.add(currentPpbPerHour(), pair.first().isSpot() && nowUnits == 0);
+        }
+    }
+
+    private long currentPpbPerHour() {
+        return prices.fundingPpbPerHour(pair.second()) - prices.fundingPpbPerHour(pair.first());
+    }
+
+    private long expectedPpbPerHour() {
+        return forecast != null && forecast.isEnabled() ? forecast.ppbPerHour() : currentPpbPerHour();
+    }
+
+    /** The edge already counts the fees once, so at twice the fees the expected loss equals the cost of leaving and returning. */
+    private long leaveBelowPpm() {
+        return forecast != null && forecast.isEnabled() ? Math.min(leavePpm.get(), -2 * feesPpm()) : leavePpm.get();
     }
 
     /** @param direction 1 is long the first leg, -1 short */
@@ -56,7 +88,7 @@ final class Carry {
         if (edgePpm >= enterPpm.get()) {
             return direction * maxUnits;
         }
-        return edgePpm < leavePpm.get() ? 0 : nowUnits;
+        return edgePpm < leaveBelowPpm() ? 0 : nowUnits;
     }
 
     /** What a pair in this direction would earn; the smallest number where that is not known. */
@@ -69,7 +101,7 @@ final class Carry {
         final long buyUnits = (direction > 0 ? first : second).askUnits();
         final long sellUnits = (direction > 0 ? second : first).bidUnits();
         final long basisPpm = Money.multiplyDivide(sellUnits - buyUnits, PPM, buyUnits);
-        final long ppbPerHour = direction * (prices.fundingPpbPerHour(second) - prices.fundingPpbPerHour(first));
+        final long ppbPerHour = direction * expectedPpbPerHour();
         final long fundingPpm = Money.multiplyDivide(ppbPerHour, holdNs.get(), HOUR_NS * PPB_PER_PPM);
         return fundingPpm == Money.OVERFLOW ? UNKNOWN : fundingPpm + basisPpm - feesPpm();
     }

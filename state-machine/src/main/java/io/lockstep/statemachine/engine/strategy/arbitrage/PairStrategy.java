@@ -33,6 +33,7 @@ public final class PairStrategy implements Strategy {
     private final PriceSource prices;
     private final Margin margin;
     private final Execution execution;
+    private final @Nullable Carry carry;
     private final Decision decision;
     private final Variable mode;
     private final HedgeSetting[] settings = HedgeSetting.values();
@@ -47,7 +48,9 @@ public final class PairStrategy implements Strategy {
         margin = new Margin(context, pair, prices);
         execution = new Execution(context, pair);
         mode = context.variable(TRADING);
-        decision = kind.equals(MANUAL) ? new Manual(context, pair) : carry(kind);
+        carry = kind.equals(MANUAL) ? null : new Carry(context, pair, prices, execution);
+        decision = carry == null ? new Manual(context, pair) : decision(kind, carry);
+        onLevel();
         for (HedgeSetting setting : settings) {
             final String name = setting.parameterName();
             for (int i = 0; i < context.parameters().end(); i++) {
@@ -58,8 +61,14 @@ public final class PairStrategy implements Strategy {
         }
     }
 
-    private Decision carry(String kind) {
-        final Carry carry = new Carry(context, pair, prices, execution);
+    /** Declares what the current behaviour level adds. To be called again after the level has been raised. */
+    public void onLevel() {
+        if (carry != null) {
+            carry.declareForecast();
+        }
+    }
+
+    private static Decision decision(String kind, Carry carry) {
         return kind.equals(SPOT_PERP) ? new SpotPerp(carry) : new PerpPerp(carry);
     }
 

@@ -10,6 +10,7 @@ final class PerpPerp implements Decision {
 
     @Override
     public long targetUnits(long nowUnits) {
+        carry.observeFunding(nowUnits);
         if (nowUnits != 0) {
             return carry.targetUnits(nowUnits, Long.signum(nowUnits));
         }

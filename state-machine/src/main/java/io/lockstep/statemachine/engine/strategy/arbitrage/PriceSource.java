@@ -37,6 +37,13 @@ final class PriceSource {
         return leg.isSpot() || book.markTicks() == 0 || context.nowNs() - book.markedNs() <= markStaleAfterNs.get();
     }
 
+    /** Whether the rate is known, and not merely 0 because none has been announced yet. */
+    boolean hasFundingRate(Leg leg) {
+        final Book book = leg.shard().book();
+        return isFundingKnown(leg)
+                && (leg.isSpot() || book.markTicks() == 0 || book.nextFundingNs() != 0 || book.fundingRatePpb() != 0);
+    }
+
     /** What a long position pays in an hour, in parts per billion, whatever the venue's interval. */
     long fundingPpbPerHour(Leg leg) {
         if (leg.isSpot()) {

@@ -10,6 +10,7 @@ final class SpotPerp implements Decision {
 
     @Override
     public long targetUnits(long nowUnits) {
+        carry.observeFunding(nowUnits);
         return carry.targetUnits(nowUnits, 1);
     }
 }
