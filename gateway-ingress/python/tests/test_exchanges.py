@@ -211,8 +211,8 @@ def test_the_funding_arbitrage_page(machine: Machine) -> None:
     with download_options() as options:
         machine.run(download + options)
     assert not page[1].missing(machine.run(backtest), has_exact_numbers=False)
-    # 60 days of three payments, each 0.04% of 2,500 USDT.
-    assert float(json.loads(machine.run(f"{backtest} --json"))["funding"]) == pytest.approx(180, abs=4)
+    # After two days for the forecast, 58 days of three payments, each 0.04% of 2,500 USDT.
+    assert float(json.loads(machine.run(f"{backtest} --json"))["funding"]) == pytest.approx(174, abs=4)
 
     venues = ("data/paper/venue", "data/paper/venue/bybit")
     machine.init(init.removeprefix("init "))

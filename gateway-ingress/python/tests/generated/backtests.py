@@ -7,6 +7,7 @@ import shutil
 import subprocess
 import tempfile
 import zipfile
+from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -26,9 +27,23 @@ _COPIED = ("side", "leverage", "addition", "exit", "then_market", "reprices", "f
 _DISTANCES = ("entry_limit", "addition_limit", "exit_limit", "stop", "target", "trailing", "activation")
 
 
+@dataclass(frozen=True)
+class Outcome:
+    """The result of one combination. `worst` and `best` are the ends of its printed range."""
+
+    fills: pd.DataFrame
+    worst: float
+    best: float
+
+
 def rule(combination: Combination, unit: float) -> dict[str, Any]:
     """What the strategies read: distances are fractions of the price, and times are seconds."""
     distances = {name: getattr(combination, name) for name in _DISTANCES}
+    of_bots = {
+        **{name: round(getattr(combination, name) * unit, 6) for name in ("timer_stop", "timer_trailing", "basis")},
+        **{name: getattr(combination, name) for name in ("own_hedge", "slices", "maker_seconds")},
+        "timer_seconds": round(combination.timer * combination.candle_seconds),
+    }
     return {
         **{name: getattr(combination, name) for name in _COPIED},
         **{name: value and round(value * unit, 6) for name, value in distances.items()},
@@ -36,34 +51,49 @@ def rule(combination: Combination, unit: float) -> dict[str, Any]:
         "bar_seconds": combination.bar_seconds,
         "timeout_seconds": round(combination.timeout * combination.candle_seconds),
         "exit_phase": combination.exit_phase,
+        **(of_bots if combination.api == "python" else {}),
     }
 
 
 def backtest(combinations: list[Combination], unit: float, *sources: list[Path]) -> list[list[pd.DataFrame]]:
     """Each source has a file for each combination. Returns the fills for each source and combination."""
+    runs = outcomes(combinations, unit, *({"": files} for files in sources))
+    return [[each.fills for each in run] for run in runs]
+
+
+def outcomes(combinations: list[Combination], unit: float, *sources: dict[str, list[Path]]) -> list[list[Outcome]]:
+    """Each source has, by exchange, a file for each combination."""
     symbols = [f"C{number}XUSDT" for number in range(len(combinations))]
     rules = {symbol: rule(each, unit) for symbol, each in zip(symbols, combinations, strict=True)}
     with tempfile.TemporaryDirectory() as name:
         folder, results = Path(name), []
-        strategy = _write_strategy(combinations[0].api, rules, folder)
-        for number, files in enumerate(sources):
-            data = folder / str(number) / "usdm"
-            data.mkdir(parents=True)
-            for symbol, file in zip(symbols, files, strict=True):
-                (data / f"{symbol}.csv").symlink_to(file)
-            options = [f"--source={data}", "--fees=0bp", "--capital=1000000", "--json"]
-            fills = _fills(json.loads(engine.run(["backtest", *strategy, *options])))
-            results.append([fills[fills.symbol == symbol] for symbol in symbols])
+        strategy = _write_strategy(combinations[0], rules, folder)
+        for number, source in enumerate(sources):
+            for exchange, files in source.items():
+                data = folder / str(number) / exchange / "usdm"
+                data.mkdir(parents=True)
+                for symbol, file in zip(symbols, files, strict=True):
+                    (data / f"{symbol}.csv").symlink_to(file)
+            options = [f"--source={folder / str(number)}", "--fees=0bp", "--capital=1000000", "--json"]
+            result = json.loads(engine.run(["backtest", *strategy, *options]))
+            fills = _fills(result, has_roles=len(source) == 1)
+            results.append([_outcome(symbol, fills, result) for symbol in symbols])
     return results
 
 
-def _write_strategy(api: str, rules: dict[str, dict[str, Any]], folder: Path) -> list[str]:
+def _outcome(symbol: str, fills: pd.DataFrame, result: dict[str, Any]) -> Outcome:
+    ranges = [each for each in result["profitRanges"] if symbol in re.split("[: ]", each["name"])]
+    worst, best = (sum(float(each[end]) for each in ranges) for end in ("profitWorst", "profitBest"))
+    return Outcome(fills[fills.symbol == symbol], worst, best)
+
+
+def _write_strategy(first: Combination, rules: dict[str, dict[str, Any]], folder: Path) -> list[str]:
     """Returns the options that select it."""
-    if api == "java":
+    if first.api == "java":
         return [f"--strategy={_build_jar(rules, folder)}"]
     (folder / "rules.json").write_text(json.dumps(rules))
-    if api == "python":
-        return [f"--bot={shutil.copy(_HERE / 'python_bot.py', folder)}"]
+    if first.api == "python":
+        return [f"--bot={shutil.copy(_HERE / ('pair_bot.py' if first.noise else 'python_bot.py'), folder)}"]
     margin = "isolated" if any(each["leverage"] > 1 for each in rules.values()) else "cross"
     config = folder / "config.json"
     config.write_text(json.dumps({"trading_mode": "futures", "margin_mode": margin, "fee": 0, "max_open_trades": -1}))
@@ -92,16 +122,19 @@ def _javac() -> Path:
     return Path(re.findall(r"java\.home = (.*)", process.stderr)[0], "bin", "javac")
 
 
-def _fills(result: dict[str, Any]) -> pd.DataFrame:
+def _fills(result: dict[str, Any], *, has_roles: bool) -> pd.DataFrame:
     """The quantity is negative for a sale. The role is entry, addition, partial exit, or exit with its reason."""
     assert not result["halted"], result["warnings"]
     assert result["fillList"], result["warnings"] + result["whyNot"]
     fills, trades = pd.DataFrame(result["fillList"]), pd.DataFrame(result["tradeList"])
     trades = trades[trades.exitType != "open"]
-    assert (len(fills), len(trades)) == (result["fills"], result["trades"]), "the result does not list everything"
+    assert len(fills) == result["fills"], "the result does not list all fills"
     fills = fills.astype(dict.fromkeys(["quantity", "price", "position", "realised"], float))
     fills["time"] = pd.to_datetime(fills.time, utc=True, format="ISO8601")
     fills["quantity"] *= np.where(fills.side == "buy", 1, -1)
+    if not has_roles:
+        return fills
+    assert len(trades) == result["trades"], "the result does not list all trades"
     conditions = [fills.position == fills.quantity, fills.position * fills.quantity > 0]
     fills["role"] = np.select(conditions, ["entry", "addition"], "partial exit")
     for symbol, reasons in trades.groupby("symbol").exitType:

@@ -10,7 +10,7 @@ APIS = ("python", "freqtrade", "java")
 TIME_FRAMES = (("5m", "5m"), ("1h", "1h"), ("15m", "30m"))
 # This many consecutive seeds have the same shared fields, so that they run in one backtest.
 BLOCK = 16
-_SHARED = ("api", "candles", "candle", "bar")
+_SHARED = ("api", "candles", "candle", "bar", "noise")
 _SHARED_IN_FREQTRADE = ("leverage", "timeout", "then_market", "trailing", "activation")
 
 
@@ -50,6 +50,21 @@ class Combination:
     activation: float = 0
     follows_average: bool = False
     """Whether each entry fill sets the exits again from the average price. In Freqtrade, it always does."""
+    timer: float = 0
+    """In candles after the entry: a timer of a Python bot then sets or moves the stop. 0 is no timer."""
+    timer_stop: float = 0
+    """That stop's distance from the entry price, on the side of a profit. 0 is break-even."""
+    timer_trailing: float = 0
+    """The timer sets a trailing stop with this distance instead."""
+    noise: float = 0
+    """Above 0, two exchanges have the coin, and the first and last trade of each candle are off by this much. The
+    strategy then buys the cheaper and sells the other at each close, and only the following fields apply."""
+    basis: float = 0
+    """The least difference between the two closes at which it trades."""
+    own_hedge: bool = False
+    """Whether it sets a target for each leg, instead of a hedged position."""
+    slices: int = 1
+    maker_seconds: int = 0
 
     @property
     def walk(self) -> int:
@@ -89,9 +104,13 @@ def _shared_fields(api: str) -> tuple[str, ...]:
 
 
 def generate(seed: int) -> Combination:
-    """Three consecutive blocks cover all APIs, and nine cover each API with each time frame."""
+    """Of five blocks, one has timers and one has pairs. The others take turns with the APIs and time frames."""
     block = seed // BLOCK
     api, (candle, bar) = APIS[block % 3], TIME_FRAMES[(block + block // 3) % 3]
+    if block % 5 == 3:
+        return replace(_draw_timer(random.Random(seed)), seed=seed, candle=candle, bar=bar)
+    if block % 5 == 4:
+        return replace(_draw_pair(random.Random(seed)), seed=seed, candle=candle, bar=bar, noise=(0.5, 1)[block % 2])
     common = replace(_draw(random.Random(f"block {block}")), api=api, candle=candle, bar=bar)
     shared = {name: getattr(common, name) for name in _shared_fields(api)}
     own = _draw(random.Random(seed))
@@ -118,6 +137,28 @@ def _draw(source: random.Random) -> Combination:
         trailing=trailing,
         activation=pick([0, 0.3, 0.5, 1]) if trailing else 0,
         follows_average=pick([False, True, True]),
+    )
+
+
+def _draw_timer(source: random.Random) -> Combination:
+    """Half of them have no other order, because the range of a limit order would hide a missing range of the stop."""
+    pick = source.choice
+    return replace(
+        pick([_draw(source), Combination(side=pick([1, -1]))]),
+        timer=pick([0.25, 0.5, 1.5]),
+        timer_stop=pick([-1, -0.5, -0.1, 0, 0.1]),
+        timer_trailing=pick([0, 0, 0, 0.5]),
+    )
+
+
+def _draw_pair(source: random.Random) -> Combination:
+    pick = source.choice
+    return Combination(
+        candles=200,
+        basis=pick([0, 0.5]),
+        own_hedge=pick([False, False, True]),
+        slices=pick([1, 4]),
+        maker_seconds=pick([0, 5]),
     )
 
 

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 import numpy as np
 import pandas as pd
 
+from generated.backtests import Outcome
 from generated.combinations import Combination
 from generated.market import START, TICK
 
@@ -39,7 +40,37 @@ def judge(
     # A distant entry with a short timeout may never fill.
     assert (fills.run < 0).any() or combination.entry_limit, f"nothing is traded on the ticks: {combination}"
     tolerance = TRAILING_COUNT_TOLERANCE if combination.trailing else COUNT_TOLERANCE
-    return {"profit": _profit(fills, cycles), "counts": _counts(fills, cycles, tolerance)}
+    return {
+        "profit": _profit(fills, cycles),
+        "counts": _counts(fills, cycles, tolerance),
+        "wins": _wins(fills, cycles, tolerance),
+    }
+
+
+def judge_range(combination: Combination, closes: pd.Series, ticks: Outcome, candles: Outcome) -> Finding:
+    """The range of the candles must contain the profit of the ticks, apart from the spread of fills within candles."""
+    fills = _locate(candles.fills, combination, closes)
+    allowed = TICK + PRICE_TOLERANCE * fills.quantity[fills.candle.notna()].abs().sum()
+    is_inside = candles.worst - allowed <= ticks.worst <= candles.best + allowed
+    text = (
+        f"the ticks earn {ticks.worst:.0f}, and the range is {candles.worst:.0f} to {candles.best:.0f} ±{allowed:.0f}"
+    )
+    return Finding(-np.inf if is_inside else np.inf, text)
+
+
+def judge_pair(combination: Combination, ticks: pd.DataFrame, candles: pd.DataFrame) -> dict[str, Finding]:
+    """Both legs are flat between two cycles, so a cycle's profit is its cash flow."""
+    cycles = range(1, combination.candles * combination.candle_seconds // combination.cycle_seconds - 1)
+    fills = pd.concat([ticks.assign(run=-1), candles.assign(run=1)], ignore_index=True)
+    fills["cycle"] = (fills.time - START) // pd.Timedelta(seconds=combination.cycle_seconds)
+    fills = fills[fills.cycle.isin(cycles)]
+    assert fills.groupby("run").cycle.nunique().reindex([-1, 1]).gt(len(cycles) / 2).all(), f"idle: {combination}"
+    assert fills.groupby(["run", "cycle"]).quantity.sum().abs().max() < 1e-6, f"a cycle ends unhedged: {combination}"
+    gains = -fills.price * fills.quantity
+    excess = (gains * fills.run - PRICE_TOLERANCE * fills.quantity.abs() * (fills.run > 0)).groupby(fills.cycle).sum()
+    on_candles, on_ticks = (gains[fills.run == run].sum() for run in (1, -1))
+    text = f"in {len(cycles)} cycles, the pair earns {on_candles:.0f} on candles, {on_ticks:.0f} on ticks"
+    return {"pair": Finding(score(excess), text)}
 
 
 def _locate(fills: pd.DataFrame, combination: Combination, closes: pd.Series) -> pd.DataFrame:
@@ -60,6 +91,16 @@ def _profit(fills: pd.DataFrame, cycles: range) -> Finding:
     excess = (gains * fills.run - allowed).groupby(fills.cycle).sum()
     candles, ticks = (gains[fills.run == run].sum() for run in (1, -1))
     return Finding(score(excess), f"in {len(cycles)} cycles, fills gain {candles:.0f} on candles, {ticks:.0f} on ticks")
+
+
+def _wins(fills: pd.DataFrame, cycles: range, tolerance: float) -> Finding:
+    """The candles may win less often, because they assume the worse order of prices."""
+    # A gain within the spread is no win.
+    profits = (-fills.price * fills.quantity - TICK * fills.quantity.abs()).groupby([fills.run, fills.cycle]).sum()
+    wins = (profits > 0).unstack(0, fill_value=False).reindex(cycles, fill_value=False).astype(int)
+    candles, ticks = (wins.get(run, pd.Series(0, cycles)) for run in (1, -1))
+    text = f"of {len(cycles)} cycles, {candles.sum()} win on candles, {ticks.sum()} on ticks"
+    return Finding(score(candles - ticks - tolerance), text)
 
 
 def _counts(fills: pd.DataFrame, cycles: range, tolerance: float) -> Finding:

@@ -5,7 +5,7 @@ from datetime import timedelta
 from pathlib import Path
 from types import SimpleNamespace
 
-from lockstep import Bar, Bot, Fill, Limit
+from lockstep import Bar, Bot, Fill, Limit, Timer
 
 RULES = {
     symbol: SimpleNamespace(**fields)
@@ -30,12 +30,21 @@ class Generated(Bot):
         elif phase == 0:
             self.trade(symbol, 0, rule.side * rule.stake / float(bar.close), rule.entry_limit)
             self.protect(symbol, self.limit_price(symbol, rule.side, rule.entry_limit or 0))
+            if rule.timer_seconds:
+                self.set_timer(symbol, after=timedelta(seconds=rule.timer_seconds))
         elif held and phase == 1 and rule.addition:
             self.trade(symbol, held, held * rule.addition, rule.addition_limit)
         elif held and phase == rule.exit_phase and rule.exit:
             self.trade(symbol, held, -held * rule.exit, rule.exit_limit)
         elif rule.reprices and position.limit_price:
             self.reprice_order(symbol, held)
+
+    def on_timer(self, timer: Timer) -> None:
+        symbol, rule, position = timer.name, RULES[timer.name], self.position(timer.name)
+        if position and rule.timer_trailing:
+            self.trailing_stop(symbol, rule.timer_trailing)
+        elif position:
+            self.stop_loss(symbol, float(position.entry_price) * (1 + rule.side * rule.timer_stop))
 
     def on_fill(self, fill: Fill) -> None:
         rule, position = RULES[fill.symbol], self.position(fill.symbol)

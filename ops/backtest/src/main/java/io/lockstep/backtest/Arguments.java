@@ -1,6 +1,7 @@
 package io.lockstep.backtest;
 
 import io.lockstep.process.options.LastDayOptions;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,6 +17,8 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code ./lockstep backtest}. */
 final class Arguments {
+    private @Nullable StrategyChoice strategyChoice;
+
     @Mixin
     final DeploymentArguments deployment = new DeploymentArguments();
 
@@ -136,5 +139,13 @@ final class Arguments {
         return Stream.of(fills.exchanges(), margin.exchanges(), ExchangeOption.exchanges("--capital", capital))
                 .flatMap(each -> each)
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Loads its jars only once. */
+    StrategyChoice strategyChoice() throws IOException {
+        if (strategyChoice == null) {
+            strategyChoice = StrategyChoice.parse(strategy);
+        }
+        return strategyChoice;
     }
 }

@@ -127,7 +127,9 @@ final class CacheArguments {
                 arguments.symbols,
                 arguments.bot.freqtrade().exchange(),
                 exchanges,
-                arguments.cell != null || arguments.deployment.selected() != null);
+                arguments.cell != null
+                        || arguments.deployment.selected() != null
+                        || arguments.strategyChoice().isTickStrategy());
     }
 
     private static PastMarket open(Backtest.Span span, DataChoice choice, List<Path> files) throws IOException {

@@ -42,6 +42,7 @@ final class DeployedPlan {
     private final @Nullable BotBacktest bot;
     private final StrategyChoice code;
     private final List<String> notes = new ArrayList<>();
+    private boolean limitOrdersTake;
 
     DeployedPlan(DeployedCell deployed, Arguments options, PastMarket market) throws IOException {
         this.deployed = deployed;
@@ -49,7 +50,7 @@ final class DeployedPlan {
         this.market = market;
         bot = options.bot.backtest();
         code = options.strategy != null
-                ? StrategyChoice.parse(options.strategy)
+                ? options.strategyChoice()
                 : new StrategyChoice(
                         "",
                         "",
@@ -96,7 +97,7 @@ final class DeployedPlan {
                         fees(cell.strategies()),
                         options.fills.latency(),
                         Setup.capital(options, capital(cell.strategies()), market))
-                .with(new Plan.Deployed(stakes, List.copyOf(notes)));
+                .with(new Plan.Deployed(stakes, limitOrdersTake, List.copyOf(notes)));
     }
 
     private boolean isPortfolio(CellConfig.Strategy strategy) {
@@ -205,6 +206,7 @@ final class DeployedPlan {
         }
         notes.add(waiting + "This backtest charges that fee for every limit order, also for exits and other orders"
                 + " that would rest at the exchange");
+        limitOrdersTake = true;
         return fees.map(each -> new Fees(
                 each.spotTakerPpm(),
                 each.spotTakerPpm(),

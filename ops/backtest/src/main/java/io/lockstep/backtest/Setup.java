@@ -88,7 +88,7 @@ final class Setup {
         if (options.legs != null && (options.cell != null || logged != null)) {
             throw new IllegalArgumentException("--legs does not apply to a cell, whose strategies name their shards");
         }
-        final StrategyChoice choice = StrategyChoice.parse(options.strategy);
+        final StrategyChoice choice = options.strategyChoice();
         return new Plan(
                 logged == null
                         ? cell(options, choice, market, warnings)

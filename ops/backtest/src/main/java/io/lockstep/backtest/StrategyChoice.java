@@ -93,6 +93,11 @@ record StrategyChoice(String option, String selected, StrategyJars jars) {
         return own != null && own.isPortfolio();
     }
 
+    /** Such a strategy counts quantities as its exchange does, whereas a portfolio counts coins. */
+    boolean isTickStrategy() throws IOException {
+        return !option.isEmpty() && !isPortfolio();
+    }
+
     boolean usesSecondLeg() throws IOException {
         final StrategyKind own = jars.newest(name());
         return own == null ? PairStrategy.isKind(name()) : own.usesSecondLeg();

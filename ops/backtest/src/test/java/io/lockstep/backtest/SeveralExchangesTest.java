@@ -107,6 +107,65 @@ final class SeveralExchangesTest {
         assertThat(result.get("capital").asInt()).isEqualTo(15_000);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "0 8 16 24 32 40, ''",
+        "0 8 24 32 40, bybit:ABCUSDT was held across a funding time",
+        "0 4 8 12 20 24 28 32 36 40 44, bybit:ABCUSDT was held across a funding time",
+        "0 4 8 12 16 24 32 40, ''",
+        "0, bybit:ABCUSDT was held across 5 funding times"
+    })
+    void shouldWarnOfEachMissingPayment(String hours, String warning) throws IOException {
+        candles("binance", "ABCUSDT", 1_000);
+        candles("bybit", "ABCUSDT", 1_000);
+        funding("binance", "0.0001", 0, 8, 16, 24, 32, 40);
+        funding(
+                "bybit",
+                "0.0001",
+                Stream.of(hours.split(" ")).mapToInt(Integer::parseInt).toArray());
+        final JsonNode result = run(0, PAIR);
+        assertThat(result.get("warnings")).hasSize(warning.isEmpty() ? 0 : 1);
+        assertThat(result.get("warnings").toString()).contains(warning);
+    }
+
+    @Test
+    void shouldNoteFeesThatExceedTheGrossProfit() throws IOException {
+        candles("binance", "ABCUSDT", 1_000);
+        candles("bybit", "ABCUSDT", 1_000);
+        funding("bybit", "0.0001", 0, 8, 16, 24, 32, 40);
+        assertThat(run(0, PAIR + " --fees 10bp").get("notes").toString()).contains("exceed the gross profit");
+        assertThat(run(0, PAIR + " --fees 1bp").get("notes").toString()).doesNotContain("gross profit");
+    }
+
+    /** Both instruments' candles form one step, although a mark price stands between them. */
+    @Test
+    void shouldReadRatesAndMarksBesideTheCandlesOfOneTable() throws IOException {
+        write(
+                "futures/all.csv",
+                "exchange,symbol,timestamp,open,high,low,close,volume,mark_price,funding_rate,bid",
+                IntStream.range(0, 60)
+                        .mapToObj(i -> (i % 2 == 0 ? "binance" : "bybit") + ",ABCUSDT," + (START_MS + i / 2 * HOUR_MS)
+                                + ",1000,1000,1000,1000,5000.001,1000," + i % 2 + "e-3,999"));
+        final JsonNode result = run(0, PAIR);
+        assertThat(column(result, "funding")).containsExactly(0, 3);
+        assertThat(result.get("warnings")).isEmpty();
+        assertThat(result.get("notes").toString()).contains("that are not used: bid");
+    }
+
+    @Test
+    void shouldCountTheContractsOfATickStrategyAsACellDoes() throws IOException {
+        candles("binance", "ABCUSDT", 1_000);
+        write(
+                "okx/futures/ABC-USDT-SWAP.csv",
+                "ts,open,high,low,close,vol,vol_ccy,vol_quote",
+                IntStream.range(0, 576)
+                        .mapToObj(i -> START_MS + i * 300_000L + ",1000".repeat(4) + ",50000.01,5000.001,5000001"));
+        final JsonNode result = run(0, PAIR + " --symbol okx:ABC/USDT:USDT,binance:ABC/USDT:USDT --param slices=1");
+        assertThat(result.get("fillList").findValues("coins"))
+                .extracting(JsonNode::asDouble)
+                .containsExactly(0.1, 0.1);
+    }
+
     @Test
     void shouldTellStrategiesTheIntervalOfTheData() throws IOException {
         candles("bybit", "ABCUSDT", 1_000);

@@ -51,6 +51,7 @@ final class CandleFeed {
             }
         }
         splitter = new CandleSplitter(log.state(), instruments, levels, this::setPrice);
+        engine.setTimerPrices(splitter);
     }
 
     /** To be called after the strategies have been defined. */
@@ -209,9 +210,10 @@ final class CandleFeed {
                         instrument.toEngine(candle.close()),
                         candle.volumeLots()));
         if (barNs != 0) {
-            throw new IOException("the strategy uses bars of " + UnitWords.duration(barNs) + ", but the candles of "
-                    + instrument.venueBook().listing().symbol() + " are " + UnitWords.duration(lengthNs)
-                    + " long: a bar must be a whole number of candles. Use longer bars or finer data");
+            throw new IOException(
+                    "the strategy uses bars of " + UnitWords.duration(barNs) + ", but the candles of "
+                            + instrument.venueBook().listing().symbol() + " are " + UnitWords.duration(lengthNs)
+                            + " long: a bar must be a whole number of candles. Use longer bars or finer data. If the candles have another length, set it with --interval");
         }
     }
 }

@@ -2,6 +2,7 @@ package io.lockstep.backtest.cell;
 
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.strategy.TimerPrices;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -10,9 +11,10 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BinaryOperator;
 import java.util.function.ObjLongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Splits candles at the engine's timers, and measures the uncertainty that this causes. {@link CandleFeed} plays the parts. */
-final class CandleSplitter {
+final class CandleSplitter implements TimerPrices {
     /** A timer this soon after the open only reflects the latency of an order at the previous close. */
     private static final long AT_OPEN_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -24,6 +26,8 @@ final class CandleSplitter {
     private final DueTimers timers;
     private final Map<Integer, DueTimers.Scope> due = new TreeMap<>();
 
+    /** The candles whose drawn price the due timers of strategies must not see. */
+    private final List<SplitCandle> hiddenFromCallbacks = new ArrayList<>();
     /** By instrument: the end of the latest whole candle, or the open after a gap. */
     private final long[] playedNs;
 
@@ -61,6 +65,7 @@ final class CandleSplitter {
     /** Finds the instruments that the timers due by a time concern, and returns whether there is any. */
     boolean findDue(long dueNs) {
         due.clear();
+        hiddenFromCallbacks.clear();
         timers.report(dueNs);
         return !due.isEmpty();
     }
@@ -72,18 +77,29 @@ final class CandleSplitter {
         return parts;
     }
 
-    /** Sets the prices that the timers see. To be called after the parts have been played. */
+    /** Sets the prices that the timers' orders and stops meet. To be called after the parts have been played. */
     void showPrices() {
         due.forEach((id, scope) -> {
             final SplitCandle split = instruments.get(id).split();
             if (split != null) {
-                setPrice.accept(
-                        split.whole(),
-                        scope == DueTimers.Scope.ORDER
-                                ? split.priceTicks()
-                                : split.whole().open());
+                setPrice.accept(split.whole(), split.priceTicks());
+                if (scope == DueTimers.Scope.CALLBACK) {
+                    hiddenFromCallbacks.add(split);
+                    timedOrders.get(id).beforeCallback();
+                }
             }
         });
+    }
+
+    @Override
+    public void beforeCallback() {
+        hiddenFromCallbacks.forEach(
+                split -> setPrice.accept(split.whole(), split.whole().open()));
+    }
+
+    @Override
+    public void afterCallback() {
+        hiddenFromCallbacks.forEach(split -> setPrice.accept(split.whole(), split.priceTicks()));
     }
 
     private void takePart(int id, DueTimers.Scope scope, long dueNs, List<TickCandle> parts) {
@@ -120,6 +136,15 @@ final class CandleSplitter {
         }
     }
 
+    /** The candle that follows an instrument's latest one without a gap; null if there is none. */
+    @Nullable
+    TickCandle nextCandle(int instrumentId) {
+        final long closeNs = playedNs[instrumentId];
+        final TickCandle next = upcoming.at(
+                instrumentId, closeNs, closeNs + instruments.get(instrumentId).candleLengthNs());
+        return next != null && next.movesPrice() ? next : null;
+    }
+
     /** Notes an order that trades at the price between two parts. */
     void onMarketOrder(int instrumentId, int side, long lots) {
         final SplitCandle split = instruments.get(instrumentId).split();
@@ -130,6 +155,7 @@ final class CandleSplitter {
 
     /** Ends a step's candles, and returns the unplayed remainder of each. */
     List<TickCandle> takeRests(CandleStep step) {
+        hiddenFromCallbacks.clear();
         final List<TickCandle> candles = step.candles();
         final List<TickCandle> rests = hasTimedOrders ? new ArrayList<>(candles.size()) : candles;
         for (int i = 0; i < candles.size(); i++) {

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds back orders that would execute at a candle price which the strategy could not have traded at: a price on the assumed path
@@ -42,16 +43,19 @@ final class DeferredOrders {
     private long firstOrderId = NO_CANDLE;
 
     private MarketOrders marketOrders = (_, _, _) -> {};
+    private NextOpens nextOpens;
     private boolean hasSplitCandles;
 
     DeferredOrders(EngineState engine, Slots<SimulatedInstrument> instruments) {
         this.engine = engine;
         this.instruments = instruments;
+        nextOpens = new NextOpens(instruments, _ -> null);
     }
 
-    /** The listener gets the marketable orders that are sent between two parts of a candle. */
-    void listen(MarketOrders listener) {
-        marketOrders = listener;
+    /** The splitter gets the marketable orders that are sent between two parts of a candle, and supplies the next candles. */
+    void connect(CandleSplitter splitter) {
+        marketOrders = splitter::onMarketOrder;
+        nextOpens = new NextOpens(instruments, splitter::nextCandle);
     }
 
     void onSplit() {
@@ -77,7 +81,18 @@ final class DeferredOrders {
             final int id = instrument.engineBook().instrument().instrumentId();
             marketOrders.onSent(id, request.side() == Side.BUY ? 1 : -1, request.quantityLots());
         }
+        instrument.venueBook().shiftTakers(0, false);
+        if (firstOrderId == NO_CANDLE && instrument.split() == null && instrument.candleLengthNs() > 0) {
+            tradeAtNextOpen(engine.orders().find(request.id().orderId()));
+        }
         sender.accept(request);
+    }
+
+    private void tradeAtNextOpen(@Nullable SyntheticOrder order) {
+        final StrategySlot strategy = order == null ? null : engine.strategies().find(order.strategyId());
+        if (order != null && strategy != null) {
+            nextOpens.apply(order, strategy);
+        }
     }
 
     /** A cancellation must not overtake its order. */

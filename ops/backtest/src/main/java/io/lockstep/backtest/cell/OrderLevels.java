@@ -99,13 +99,26 @@ final class OrderLevels {
 
     /** The orders within a candle's range, except stop losses, which every path is assumed to reach. */
     List<Level> within(TickCandle candle) {
-        final List<Level> within = new ArrayList<>();
+        return levels(order -> !isStopLoss(order) && isReached(order, candle));
+    }
+
+    List<Level> stopLosses() {
+        return levels(order -> order.isArmed() && isStopLoss(order));
+    }
+
+    /** The stop losses that some path through a candle can reach. */
+    List<Level> stopLossesWithin(TickCandle candle) {
+        return levels(order -> order.isArmed() && isStopLoss(order) && mayExecute(order, candle));
+    }
+
+    private List<Level> levels(Predicate<SyntheticOrder> kind) {
+        final List<Level> levels = new ArrayList<>();
         for (SyntheticOrder order = first(); order != null; order = after(order)) {
-            if (!isStopLoss(order) && isReached(order, candle)) {
-                within.add(new Level(order.orderId(), order.side().sign(), level(order), order.leavesLots()));
+            if (kind.test(order)) {
+                levels.add(new Level(order.orderId(), order.side().sign(), level(order), order.leavesLots()));
             }
         }
-        return within;
+        return levels;
     }
 
     /** Whether a stop loss fires at exactly this price while a target lies within the candle's range. */

@@ -117,7 +117,7 @@ public final class PaperCell implements Cell {
         exchanges = opened.values().toArray(SimulatedExchange[]::new);
         deferred = new DeferredOrders(log.state(), instruments);
         candles = new CandleFeed(log, this::suspendLatency, instruments, deferred, () -> runUntil(log.nowNs()));
-        deferred.listen(candles.splitter()::onMarketOrder);
+        deferred.connect(candles.splitter());
         longerBars = new LongerBars(settings.longerCandles, log.state(), instruments);
         closes = new ClosePublisher(log, instruments);
         desk = new VirtualDesk(log);

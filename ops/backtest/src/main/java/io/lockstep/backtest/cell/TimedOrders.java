@@ -10,6 +10,7 @@ import java.util.Map;
 final class TimedOrders {
     private final SimulatedInstrument instrument;
     private final OrderLevels levels;
+    private final TimedStops stops;
 
     /** Whether the played parts have reached each order. */
     private final Map<OrderLevels.Level, Boolean> reached = new LinkedHashMap<>();
@@ -19,6 +20,12 @@ final class TimedOrders {
     TimedOrders(SimulatedInstrument instrument, OrderLevels levels) {
         this.instrument = instrument;
         this.levels = levels;
+        stops = new TimedStops(instrument, levels);
+    }
+
+    /** To be called between a part and the timer of a strategy. */
+    void beforeCallback() {
+        stops.beforeCallback();
     }
 
     /** Notes the open orders within a candle's range. */
@@ -29,6 +36,7 @@ final class TimedOrders {
     void beforePart(TickCandle whole, TickCandle part) {
         beforeTimer(whole);
         levels.within(part).forEach(level -> reached.put(level, true));
+        stops.beforePart(whole, part);
     }
 
     void onMarketOrder(TickCandle whole, long ticks, int side, long lots) {
@@ -50,9 +58,10 @@ final class TimedOrders {
                     .asTimedOrder());
         });
         reached.clear();
+        stops.end(whole);
     }
 
     ExitRange range() {
-        return range;
+        return range.plus(stops.range());
     }
 }

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
  * @param symbols typed names; empty selects all instruments
  * @param folder the exchange whose Freqtrade folder to use, if there are several; may be empty
  * @param exchanges those that options or a cell file name
- * @param inContracts whether quantities must have the unit of a live cell, because its file supplies limits and parameters
+ * @param inContracts whether quantities must have the unit of a live cell, because its file supplies limits and parameters, or a
+ *     tick strategy counts them
  */
 public record DataChoice(List<String> symbols, String folder, Set<String> exchanges, boolean inContracts) {
     public static DataChoice of(List<String> symbols) {

@@ -2,9 +2,7 @@ package io.lockstep.backtest.data;
 
 import io.lockstep.history.cache.Candles;
 import io.lockstep.marketfiles.events.EventText;
-import io.lockstep.marketfiles.events.Market;
 import io.lockstep.marketfiles.events.MarketEvent;
-import io.lockstep.marketfiles.events.SourceInstrument;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -21,7 +19,6 @@ final class InstrumentHistory {
     /** A price that resumes this many times higher or lower after a day without trades is taken for another asset's. */
     private static final double BREAK_RATIO = 5;
 
-    private final SourceInstrument instrument;
     private final String label;
     private final long fromNs;
     private final long toNs;
@@ -31,16 +28,12 @@ final class InstrumentHistory {
     private final Defect dead =
             new Defect("skipped flat candles of %s after four days without volume, as of a delisted instrument");
     private final Defect unpriced = new Defect("skipped funding payments of %s at times without prices");
-    private final Defect unfunded =
-            new Defect("periods of over a day without funding rates for %s, in which no funding is booked");
     private long pricedNs;
     private long tradedNs;
-    private long fundedNs;
     private long candleNs;
     private long lastPrice;
     private long breakNs;
     private boolean hasVolumes;
-    private boolean lacksFunding;
 
     private final class Defect {
         private final String format;
@@ -62,9 +55,8 @@ final class InstrumentHistory {
         }
     }
 
-    InstrumentHistory(SourceInstrument instrument, String label, long fromNs, long toNs) {
+    InstrumentHistory(String label, long fromNs, long toNs) {
         this.label = label;
-        this.instrument = instrument;
         this.fromNs = fromNs;
         this.toNs = toNs;
     }
@@ -79,18 +71,13 @@ final class InstrumentHistory {
             case CANDLE -> acceptCandle(event);
             case TRADE -> acceptTraded(event.timeNs(), event.timeNs(), event.value(1), event.value(1));
             case QUOTE, DEPTH, MARK -> {
-                if (event.kind() == MarketEvent.Kind.MARK) {
-                    fundedNs = event.timeNs();
-                }
-                onPrice(event.timeNs());
+                pricedNs = event.timeNs();
                 yield true;
             }
         };
     }
 
     private boolean acceptFunding(long timeNs) {
-        fundedNs = timeNs;
-        lacksFunding = false;
         if (isStale(timeNs)) {
             unpriced.add(timeNs, timeNs);
             return false;
@@ -121,7 +108,7 @@ final class InstrumentHistory {
             offGrid.add(openNs, closeNs);
         }
         if (isIdle) {
-            onPrice(closeNs);
+            pricedNs = closeNs;
             return true;
         }
         return acceptTraded(openNs, closeNs, candle.open(), candle.close());
@@ -146,17 +133,8 @@ final class InstrumentHistory {
         }
         tradedNs = endNs;
         lastPrice = last;
-        onPrice(endNs);
+        pricedNs = endNs;
         return true;
-    }
-
-    private void onPrice(long timeNs) {
-        pricedNs = timeNs;
-        fundedNs = Math.max(fromNs, fundedNs == 0 ? timeNs : fundedNs);
-        if (!lacksFunding && instrument.market() != Market.SPOT && timeNs - fundedNs > DAY_NS) {
-            lacksFunding = true;
-            unfunded.add(fundedNs, timeNs);
-        }
     }
 
     /** @param endNs the time of the last price of all instruments */
@@ -170,7 +148,7 @@ final class InstrumentHistory {
         } else if (isStale(Math.min(endNs, toNs))) {
             warnings.add("the prices of " + label + " end early, at " + EventText.time(pricedNs) + ": " + frozen);
         }
-        Stream.of(gaps, offGrid, dead, unpriced, unfunded)
+        Stream.of(gaps, offGrid, dead, unpriced)
                 .filter(defect -> defect.count > 0)
                 .forEach(defect -> warnings.add(defect.text()));
         return warnings;

@@ -33,6 +33,7 @@ final class TableInstrument {
     private boolean hasMarks;
     private long nextFundingNs;
     private long fundedNs;
+    private long paidRatePpb;
     private long fundingGapNs;
     private long fundingIntervalNs;
     private long lastTicks;
@@ -203,7 +204,11 @@ final class TableInstrument {
     void mark(long timeNs, long markPrice, long indexPrice, long fundingRatePpb, long newNextFundingNs) {
         begin();
         hasMarks |= newNextFundingNs > 0;
-        to.mark(timeNs, number(), below(markPrice), below(indexPrice), fundingRatePpb, newNextFundingNs);
+        if (hasMarks) {
+            to.mark(timeNs, number(), below(markPrice), below(indexPrice), fundingRatePpb, newNextFundingNs);
+        } else { // its rate is unknown, so the strategy keeps seeing the last payment
+            to.mark(timeNs, number(), below(markPrice), below(indexPrice), paidRatePpb, nextFundingNs);
+        }
     }
 
     /** Funding is paid when a mark announces a later one: here nobody knew the rate before it was due. */
@@ -224,6 +229,7 @@ final class TableInstrument {
                 ratePpb,
                 nextFundingNs == 0 ? timeNs : Math.min(timeNs, nextFundingNs));
         nextFundingNs = timeNs + fundingIntervalNs;
+        paidRatePpb = ratePpb;
         to.mark(timeNs, number(), worthTicks, 0, ratePpb, nextFundingNs);
     }
 

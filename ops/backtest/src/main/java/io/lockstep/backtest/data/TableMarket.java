@@ -259,6 +259,7 @@ final class TableMarket implements PastMarket {
             add(source, sample, TableRules.withFunding(instrument, source), choice.inContracts());
             labels.put(place, venues.label(source));
             warnOfJoinedPrices(place);
+            noteUnusedColumns(place, venues.label(source));
             note(venues.label(source), source, sample, listed);
         }
         choice.select(all, SourceInstrument::name).stream()
@@ -270,6 +271,17 @@ final class TableMarket implements PastMarket {
                         "the funding rates of " + each.name().qualified()
                                 + " are not used, because it has no prices: add its candles or quotes, in a folder named "
                                 + each.exchange()));
+    }
+
+    private void noteUnusedColumns(int place, String label) {
+        final String columns = files.stream()
+                .filter(each -> each.samples().containsKey(place))
+                .flatMap(each -> each.file().unusedColumns().stream())
+                .distinct()
+                .collect(Collectors.joining(", "));
+        if (!columns.isEmpty()) {
+            notes.add("columns of " + label + " that are not used: " + columns);
+        }
     }
 
     /** A file without an exchange joins the only one that has its symbol, although its prices may be another's. */
@@ -297,9 +309,9 @@ final class TableMarket implements PastMarket {
                         : instrument;
         if (traded == null) {
             selectionWarnings.add(
-                    "the cell's limits and parameters of " + instrument.symbol() + " are read as "
+                    "the limits and parameters of " + instrument.symbol() + " are read as "
                             + instrument.baseAsset()
-                            + " instead of contracts, because the data states no usable contract size: use the data of lockstep data download");
+                            + " instead of contracts as in a cell, because the data states no usable contract size: use the data of lockstep data download");
         }
         instruments.add(traded == null ? instrument : traded);
         byPlace.put(makers.size(), instrument);
@@ -355,7 +367,7 @@ final class TableMarket implements PastMarket {
         final List<@Nullable InstrumentHistory> histories = new ArrayList<>();
         for (int i = 0; i < playing.size(); i++) {
             final String label = labels.get(i);
-            histories.add(label == null ? null : new InstrumentHistory(all.get(i), label, fromNs, toNs));
+            histories.add(label == null ? null : new InstrumentHistory(label, fromNs, toNs));
         }
         return new TablePlayback(
                 new ListedEvents(source, histories, found -> warnings = found), new TableEvents(playing));

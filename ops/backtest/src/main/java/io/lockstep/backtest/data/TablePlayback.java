@@ -25,6 +25,10 @@ final class TablePlayback implements Playback {
     /** The instruments that have a candle in the step that is being collected. */
     private final List<TableCandles> closing = new ArrayList<>();
 
+    /** A table can have a mark price between the candles that close together. It follows their step. */
+    private final Queue<MarketEvent> laterMarks = new ArrayDeque<>();
+
+    private @Nullable MarketEvent mark;
     private @Nullable CandleStep step;
 
     /** Whether the source's current event has not been played yet. */
@@ -41,6 +45,11 @@ final class TablePlayback implements Playback {
     public boolean next() throws IOException {
         step = pending.poll();
         while (step == null) {
+            mark = laterMarks.poll();
+            if (mark != null) {
+                nowNs = Math.max(nowNs, mark.timeNs());
+                return true;
+            }
             if (!isAhead && !source.next()) {
                 return false;
             }
@@ -63,12 +72,18 @@ final class TablePlayback implements Playback {
         closing.clear();
         do {
             final TableInstrument instrument = events.instrument(event.instrument());
-            if (instrument != null && instrument.candles().add(event)) {
+            if (event.kind() == MarketEvent.Kind.MARK) {
+                final MarketEvent copy = new MarketEvent();
+                event.tell(copy);
+                laterMarks.add(copy);
+            } else if (instrument != null && instrument.candles().add(event)) {
                 closing.add(instrument.candles());
             }
             isAhead = source.next();
             event = isAhead ? source.event() : event;
-        } while (isAhead && event.kind() == MarketEvent.Kind.CANDLE && event.timeNs() == closeNs);
+        } while (isAhead
+                && (event.kind() == MarketEvent.Kind.CANDLE || event.kind() == MarketEvent.Kind.MARK)
+                && event.timeNs() == closeNs);
         if (closing.isEmpty()) {
             return null;
         }
@@ -109,7 +124,9 @@ final class TablePlayback implements Playback {
 
     @Override
     public void tell() {
-        if (step == null) {
+        if (step == null && mark != null) {
+            mark.tell(events);
+        } else if (step == null) {
             source.tell(events);
         }
     }

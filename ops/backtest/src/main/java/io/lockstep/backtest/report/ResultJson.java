@@ -3,6 +3,7 @@ package io.lockstep.backtest.report;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.archivetools.figures.PerformanceJson;
 import io.lockstep.archivetools.figures.Tables;
+import io.lockstep.archivetools.figures.Words;
 import io.lockstep.archivetools.metrics.Trade;
 import io.lockstep.backtest.result.Funnel;
 import io.lockstep.backtest.result.Result;
@@ -36,6 +37,15 @@ public final class ResultJson {
             json.generator().writeNumberField("liquidations", result.liquidations());
             json.field("profitWorst", Tables.money(result.range().worstUnits()));
             json.field("profitBest", Tables.money(result.range().bestUnits()));
+            json.table(
+                    "profitRanges",
+                    Tables.table(
+                            "name profitWorst profitBest",
+                            result.range().markets(),
+                            each -> Tables.row(
+                                    Words.name(each.instrument(), result),
+                                    Tables.money(each.worstUnits()),
+                                    Tables.money(each.bestUnits()))));
             for (final TradeLabels.Condition each : TradeLabels.Condition.values()) {
                 json.table(each.column + "s", TradeTables.by(each, result));
             }

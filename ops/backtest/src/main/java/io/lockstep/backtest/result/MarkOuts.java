@@ -45,6 +45,10 @@ public final class MarkOuts {
         hasCandles = true;
     }
 
+    boolean hasCandles() {
+        return hasCandles;
+    }
+
     void onFill(Fill fill, double value) {
         if (fill.isMaker() && !hasCandles) {
             final Pending pending = new Pending(fill, value);

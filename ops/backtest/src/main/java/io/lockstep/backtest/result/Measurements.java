@@ -1,5 +1,6 @@
 package io.lockstep.backtest.result;
 
+import io.lockstep.archivetools.figures.Words;
 import io.lockstep.archivetools.metrics.BuyAndHold;
 import io.lockstep.archivetools.metrics.Days;
 import io.lockstep.archivetools.metrics.Dealing;
@@ -103,6 +104,11 @@ public final class Measurements {
         recorder.setSettling(isSettling);
     }
 
+    /** For limit orders that a cell would send only once they are marketable. */
+    public void countAllAsTakers() {
+        recorder.countAllAsTakers();
+    }
+
     public MarkOuts markOuts() {
         return recorder.markOuts();
     }
@@ -160,6 +166,7 @@ public final class Measurements {
                 markets.stream().map(each -> each.instrument().symbol()).toList();
         final ProfitRange range = ProfitRange.of(cell, valuation, markets);
         range.note().ifPresent(notes::add);
+        noteFees(notes, valuation.money());
         final List<String> warnings = Notes.merge(
                 Stream.of(
                                 recorder.incidents().warnings(),
@@ -195,6 +202,15 @@ public final class Measurements {
                 recorder.hedges(),
                 markOuts().rows(),
                 Map.of());
+    }
+
+    private void noteFees(List<String> notes, Performance.Money money) {
+        final long grossUnits = money.profitUnits() + money.feesUnits();
+        if (grossUnits >= 0 && money.feesUnits() > grossUnits) {
+            notes.add(
+                    "the fees of " + Words.money(money.feesUnits(), valuation.asset()) + " exceed the gross profit of "
+                            + Words.money(grossUnits, valuation.asset()) + ": trade less often, or at lower fees");
+        }
     }
 
     private static void noteTruncation(List<String> notes, String what, long count, int kept) {

@@ -17,9 +17,12 @@ import java.util.stream.Collectors;
  * The profit if each order had the worst, or the best, outcome that its candle allows, in 10^-8 of the reporting asset.
  *
  * @param finerData the data that would narrow it; empty if the candles leave nothing open
+ * @param markets the same range for each instrument
  * @param timedOrders how many orders depended on the prices before or after a timer inside their candle
  */
-public record ProfitRange(long worstUnits, long bestUnits, String finerData, long timedOrders) {
+public record ProfitRange(long worstUnits, long bestUnits, String finerData, List<OfMarket> markets, long timedOrders) {
+    public record OfMarket(Instrument instrument, long worstUnits, long bestUnits) {}
+
     private static final int MAX_SYMBOLS = 5;
 
     static ProfitRange of(Cell cell, Valuation valuation, List<Performance.Traded> markets) {
@@ -47,7 +50,18 @@ public record ProfitRange(long worstUnits, long bestUnits, String finerData, lon
                 profitUnits - total.worseUnits(),
                 profitUnits + total.betterUnits(),
                 symbols.isEmpty() ? "" : finerData(total, symbols),
+                ranges.entrySet().stream()
+                        .map(each -> of(each.getKey(), each.getValue(), markets))
+                        .toList(),
                 total.timedOrders());
+    }
+
+    private static OfMarket of(Instrument instrument, ExitRange range, List<Performance.Traded> markets) {
+        final long profitUnits = markets.stream()
+                .filter(each -> each.instrument().equals(instrument))
+                .mapToLong(each -> each.money().profitUnits())
+                .sum();
+        return new OfMarket(instrument, profitUnits - range.worseUnits(), profitUnits + range.betterUnits());
     }
 
     private static String finerData(ExitRange total, List<String> symbols) {

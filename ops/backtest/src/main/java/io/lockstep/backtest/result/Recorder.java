@@ -90,6 +90,7 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
     private long fillTicks;
     private long fillOrderId;
     private boolean isFillMaker;
+    private boolean areAllTakers;
     private boolean isFillForced;
 
     Recorder(EngineState engine, Valuation valuation, Days days, TradeLabels labels, Consumer<Trade> closedTrades) {
@@ -113,6 +114,10 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
     /** Market events and proposals are counted from now on. */
     void begin() {
         hasBegun = true;
+    }
+
+    void countAllAsTakers() {
+        areAllTakers = true;
     }
 
     void setSettling(boolean value) {
@@ -247,9 +252,16 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
         }
     }
 
+    /** A blocked hedged position retries each minute, but candles give it prices only at their closes. */
+    private boolean isBetweenCloses(String message) {
+        return markOuts.hasCandles()
+                && message.startsWith("the hedged position waits ")
+                && message.endsWith(RejectReason.STALE_VALUATION.meaning());
+    }
+
     @Override
     public void onNote(int strategyId, int shardId, String message) {
-        if (hasBegun) {
+        if (hasBegun && !isBetweenCloses(message)) {
             funnel.signals().log(nowNs(), names.of(shardId), message);
             signals.addNote(strategyId, shardId, nowNs(), message);
             if (message.startsWith("target dropped: ") || message.startsWith("target not traded: ")) {
@@ -351,7 +363,7 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
         fillLots = signedLots;
         fillTicks = priceTicks;
         fillOrderId = orderId;
-        isFillMaker = liquidity == Liquidity.MAKER;
+        isFillMaker = liquidity == Liquidity.MAKER && !areAllTakers;
         isFillForced = origin != FillOrigin.ORDER;
         if (origin == FillOrigin.SETTLEMENT) {
             incidents.onIsolatedLiquidation(nowNs(), symbol(shardId));

@@ -58,7 +58,7 @@ final class CandleLookahead implements UpcomingCandles, Closeable {
             if (ahead == null) {
                 ahead = market.play(new Crowd());
             }
-            while (candles.isEmpty() && !hasEnded && ahead.timeNs() < untilNs) {
+            while (after(candles, timeNs).isEmpty() && !hasEnded && ahead.timeNs() < untilNs) {
                 readStep(ahead);
             }
         } catch (IOException e) {
@@ -66,6 +66,14 @@ final class CandleLookahead implements UpcomingCandles, Closeable {
         }
         final TickCandle candle = candles.peek();
         return candle != null && candle.openNs() <= timeNs ? candle : null;
+    }
+
+    /** Drops the candles that have closed by a time. */
+    private static Queue<TickCandle> after(Queue<TickCandle> candles, long timeNs) {
+        while (!candles.isEmpty() && candles.element().closeNs() <= timeNs) {
+            candles.remove();
+        }
+        return candles;
     }
 
     private void readStep(Playback playback) throws IOException {
@@ -82,11 +90,7 @@ final class CandleLookahead implements UpcomingCandles, Closeable {
 
     /** The instrument's candles that have been read ahead, and not played yet. */
     private Queue<TickCandle> pending(int instrumentId) {
-        final Queue<TickCandle> candles = later.computeIfAbsent(instrumentId, _ -> new ArrayDeque<>());
-        while (!candles.isEmpty() && candles.element().closeNs() <= stepNs) {
-            candles.remove();
-        }
-        return candles;
+        return after(later.computeIfAbsent(instrumentId, _ -> new ArrayDeque<>()), stepNs);
     }
 
     @Override

@@ -39,10 +39,11 @@ public record Plan(
      * What a deployment adds to a plan.
      *
      * @param stakeUnits by strategy, the value of each quantity parameter that is set at the first price, in 10^-8 of the quote asset
+     * @param limitOrdersTake whether limit orders wait in the engine, so that each fill is a taker's
      * @param notes for the result
      */
-    public record Deployed(Map<String, Map<String, Long>> stakeUnits, List<String> notes) {
-        static final Deployed NONE = new Deployed(Map.of(), List.of());
+    public record Deployed(Map<String, Map<String, Long>> stakeUnits, boolean limitOrdersTake, List<String> notes) {
+        static final Deployed NONE = new Deployed(Map.of(), false, List.of());
     }
 
     public Plan(

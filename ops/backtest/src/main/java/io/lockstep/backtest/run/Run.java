@@ -46,6 +46,7 @@ final class Run {
     private final Parameters parameters;
     private final Measurements measurements;
     private final Delistings delistings;
+    private final MissingFunding missingFunding;
     private final Readiness readiness;
     private final @Nullable PastSelections selections;
     private final List<String> notes = new ArrayList<>();
@@ -96,6 +97,10 @@ final class Run {
         if (plan.samples() != null) {
             measurements.reportTo(plan.samples());
         }
+        if (plan.deployed().limitOrdersTake()) {
+            measurements.countAllAsTakers();
+        }
+        missingFunding = new MissingFunding(cell.engine());
         delistings = new Delistings(market, span.toNs(), cell, measurements);
         readiness = new Readiness(toStart.stream().map(Parameters.Of::context).toList());
         isWarmingUp = span.warmUpNs() > 0;
@@ -181,6 +186,7 @@ final class Run {
             endWarmUp(newNowNs);
         }
         nowNs = newNowNs;
+        missingFunding.beforeAdvance(nowNs);
         cell.advance(nowNs);
         measurements.markOuts().advance(nowNs);
     }
@@ -292,6 +298,7 @@ final class Run {
                     + ", during which positions stay open at the last price: select a period with --from and --to");
         }
         warnings.addAll(delistings.warnings());
+        missingFunding.finish(nowNs, warnings, notes);
         if (selections != null) {
             notes.add(selections.note());
             warnings.addAll(selections.warnings());

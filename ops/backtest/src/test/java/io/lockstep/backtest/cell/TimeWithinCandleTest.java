@@ -162,6 +162,30 @@ final class TimeWithinCandleTest {
         assertThat(seen).containsExactly("101.0");
     }
 
+    /** The open is beyond the new stop, but the price at the timer is not. */
+    @ParameterizedTest
+    @CsvSource({"BUY, 100 110 100 110", "SELL, 100 100 90 90"})
+    void shouldTestATimersStopAgainstThePriceAtTheTimer(Side side, String candle) throws IOException {
+        run.hourly("XYZUSDT", FLAT, candle);
+        final Result result = play(
+                s -> s.order(side, 1).market(),
+                55,
+                s -> s.order(side.opposite(), 1).stop(s.ticks(100 + side.sign())));
+        assertThat(fills).hasSize(1);
+        assertThat(result.range().worstUnits() / 1e8)
+                .as("the stop may have been due")
+                .isLessThan(1);
+        assertThat(result.range().timedOrders()).isOne();
+    }
+
+    @Test
+    void shouldTakeAStopThatNoTimerChangesForCertain() throws IOException {
+        run.hourly("XYZUSDT", FLAT, "100 101 90 95");
+        final Result result = play(s -> s.order(BUY, 1).market().stopAt(s.ticks(92)), 1, _ -> {});
+        assertThat(fills).endsWith("SELL 92.0 in hour 1");
+        assertThat(result.range().timedOrders()).isZero();
+    }
+
     @Test
     void shouldNotFillALateOrderAtAnEarlierPrice() throws IOException {
         run.hourly("XYZUSDT", FLAT, "100 110 100 110");
@@ -200,6 +224,22 @@ final class TimeWithinCandleTest {
             s.context.submit(other, SELL, 1).market();
         });
 
+        assertThat(fills).containsExactly("BUY 100.0 in hour 1", "SELL 100.0 in hour 1");
+    }
+
+    @Test
+    void shouldTradeTwoLegsAtTheNextOpensAndWithinTheirLimits() throws IOException {
+        run.hourly("AAAUSDT", "100 100 99 99", "100 101 100 101");
+        run.hourly("BBBUSDT", "100 101 100 101", "100 101 100 101");
+        run.isPair = true;
+        final Consumer<Script> atClose = s -> {
+            s.order(BUY, 1).market();
+            s.order(BUY, 1).limit(s.ticks(99.5)).terms().timeInForce(TimeInForce.IOC, 0);
+            s.context
+                    .submit(Objects.requireNonNull(s.context.otherShard()), SELL, 1)
+                    .market();
+        };
+        play(atClose, 30, _ -> {});
         assertThat(fills).containsExactly("BUY 100.0 in hour 1", "SELL 100.0 in hour 1");
     }
 

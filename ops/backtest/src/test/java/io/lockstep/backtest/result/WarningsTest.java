@@ -146,7 +146,7 @@ final class WarningsTest {
         final Result result = hold(0.5);
         assertThat(result.toNs()).isEqualTo(hourNs(100));
         assertThat(result.money().fundingUnits() / 1e8).isCloseTo(-7 * 0.5, within(0.01));
-        assertThat(result.warnings()).anyMatch(each -> each.contains("without funding rates for ETHUSDT"));
+        assertThat(result.warnings()).anyMatch(each -> each.contains("ETHUSDT was held across 5 funding times"));
     }
 
     @Test

@@ -50,6 +50,10 @@ public final class CandleInputs {
         book.onQuoted(clock.nowNs());
     }
 
+    public void setTimerPrices(TimerPrices prices) {
+        strategies.setTimerPrices(prices);
+    }
+
     /** To be called for each closed candle, once all books have their closes. */
     public void onClose(Book book) {
         book.onTrade(clock.nowNs(), book.bidTicks(), book.bidLots()); // dates the price to this instant

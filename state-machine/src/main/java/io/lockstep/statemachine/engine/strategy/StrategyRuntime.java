@@ -35,6 +35,7 @@ public final class StrategyRuntime implements OrderListener {
     private final StrategyRegistry registry;
     private final Hedges hedges;
     private final Slots<StrategySlot> strategies;
+    private TimerPrices timerPrices = TimerPrices.LIVE;
     private int newFaults;
 
     public StrategyRuntime(
@@ -159,12 +160,14 @@ public final class StrategyRuntime implements OrderListener {
     /** Delivers the bars, schedules and retries that were due first; more may be overdue. */
     public void onDue() {
         final long dueNs = agenda.takeDueNs();
+        timerPrices.beforeCallback();
         for (int id = 0; id < strategies.end(); id++) {
             final StrategySlot slot = strategies.find(id);
             if (slot != null) {
                 onDue(slot, dueNs);
             }
         }
+        timerPrices.afterCallback();
     }
 
     private void onDue(StrategySlot slot, long dueNs) {
@@ -280,7 +283,9 @@ public final class StrategyRuntime implements OrderListener {
     public void onTimer(long subject) {
         final StrategySlot slot = active(StrategyTimer.strategyId(subject));
         if (slot != null && slot.context().generation() == StrategyTimer.generation(subject)) {
+            timerPrices.beforeCallback();
             call(slot, slot, subject, 0, (to, _, timer, _) -> to.onTimer(StrategyTimer.tag(timer)));
+            timerPrices.afterCallback();
         }
     }
 
@@ -320,6 +325,10 @@ public final class StrategyRuntime implements OrderListener {
     @Nullable
     Subscriptions subscriptions(int instrumentId) {
         return registry.subscriptions(instrumentId);
+    }
+
+    void setTimerPrices(TimerPrices prices) {
+        timerPrices = prices;
     }
 
     StrategyTraces traces() {

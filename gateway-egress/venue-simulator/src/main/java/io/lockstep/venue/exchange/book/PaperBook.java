@@ -46,6 +46,8 @@ public final class PaperBook {
     private long depthSequence;
     private boolean isSnapshot;
     private long slippagePpm;
+    private long shiftTicks;
+    private boolean shiftsLimits;
 
     PaperBook(Listing listing, Fills fills) {
         this.listing = listing;
@@ -191,7 +193,7 @@ public final class PaperBook {
         displayed(terms.side().opposite())
                 .take(
                         basis(),
-                        limitTicks(terms),
+                        displayedLimitTicks(terms),
                         order.fillableLots(),
                         sequence(),
                         (priceTicks, lots) -> fills.onFill(order, slipped(terms, priceTicks), lots, false));
@@ -202,7 +204,7 @@ public final class PaperBook {
         displayed(terms.side().opposite())
                 .take(
                         basis(),
-                        limitTicks(terms),
+                        displayedLimitTicks(terms),
                         terms.quantityLots(),
                         sequence(),
                         (priceTicks, lots) -> taker.take(slipped(terms, priceTicks), lots));
@@ -212,13 +214,30 @@ public final class PaperBook {
         slippagePpm = ppm;
     }
 
+    /**
+     * For backtests on candles: takers trade this far from the displayed prices.
+     *
+     * @param withLimits whether their limits move too, because they were derived from the displayed prices
+     */
+    public void shiftTakers(long ticks, boolean withLimits) {
+        shiftTicks = ticks;
+        shiftsLimits = withLimits;
+    }
+
+    /** The worst displayed price that an order takes. */
+    private long displayedLimitTicks(OrderTerms terms) {
+        return shiftsLimits || terms.type().isMarket() ? limitTicks(terms) : limitTicks(terms) - shiftTicks;
+    }
+
     /** Rounded against the taker, but never beyond its limit. */
     private long slipped(OrderTerms terms, long priceTicks) {
         final long ticks = (long) Math.ceil((double) priceTicks * slippagePpm / 1e6);
-        return terms.side() == OrderSide.BUY
-                ? Math.min(priceTicks + ticks, limitTicks(terms))
-                : Math.max(priceTicks - ticks, limitTicks(terms));
+        final long slippedTicks = terms.side() == OrderSide.BUY
+                ? Math.min(priceTicks + ticks, displayedLimitTicks(terms))
+                : Math.max(priceTicks - ticks, displayedLimitTicks(terms));
+        return Math.max(1, slippedTicks + shiftTicks);
     }
+
     /** A market order's limit is the worst price there is. */
     static long limitTicks(OrderTerms terms) {
         if (!terms.type().isMarket()) {
