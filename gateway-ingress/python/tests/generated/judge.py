@@ -50,7 +50,9 @@ def judge(
 def judge_range(combination: Combination, closes: pd.Series, ticks: Outcome, candles: Outcome) -> Finding:
     """The range of the candles must contain the profit of the ticks, apart from the spread of fills within candles."""
     fills = _locate(candles.fills, combination, closes)
-    allowed = TICK + PRICE_TOLERANCE * fills.quantity[fills.candle.notna()].abs().sum()
+    # The candles end with a close that the ticks lack, at which one more order can pay the spread.
+    allowed = 2 * TICK * max(fills.quantity.abs(), default=1)
+    allowed += PRICE_TOLERANCE * fills.quantity[fills.candle.notna()].abs().sum()
     is_inside = candles.worst - allowed <= ticks.worst <= candles.best + allowed
     text = (
         f"the ticks earn {ticks.worst:.0f}, and the range is {candles.worst:.0f} to {candles.best:.0f} ±{allowed:.0f}"

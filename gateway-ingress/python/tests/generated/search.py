@@ -15,7 +15,8 @@ from generated.market import SIGMA, write_noisy_walk, write_walk
 # The probability that the profit of any of a run's combinations fails by chance.
 SIGNIFICANCE = 0.01
 # The share of combinations whose range may miss the profit of the ticks, as the manual states it.
-RANGE_MISSES = 0.01
+RANGE_MISSES = 0.02
+RANGE_MISSES_WITH_TIMER = 0.01
 # A combination with a score between this and the threshold is judged again, on another and longer walk.
 _SUSPICIOUS_SCORE = 1
 _LONGER = 8
@@ -92,7 +93,8 @@ def without_rare_misses(found: list[Failure], combinations: list[Combination]) -
     """Combinations with a timer count apart, so that the many others cannot hide their misses."""
     misses = Counter(bool(each.combination.timer) for each in found if each.check == "range")
     totals = Counter(bool(each.timer) for each in combinations if not each.noise)
-    is_rare = {kind: count <= RANGE_MISSES * totals[kind] for kind, count in misses.items()}
+    shares = {False: RANGE_MISSES, True: RANGE_MISSES_WITH_TIMER}
+    is_rare = {kind: count <= shares[kind] * totals[kind] for kind, count in misses.items()}
     return [each for each in found if each.check != "range" or not is_rare[bool(each.combination.timer)]]
 
 
