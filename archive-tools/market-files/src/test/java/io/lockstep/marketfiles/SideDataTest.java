@@ -101,6 +101,23 @@ final class SideDataTest {
         }
     }
 
+    /** The payments 1, 2 and 5 have a defect, in a column that is filled forward. */
+    @ParameterizedTest
+    @ValueSource(strings = {"late", "empty", "missing", "five missing"})
+    void shouldNotLetAFewOddRowsChangeTheIntervalOrARate(String defect) throws IOException {
+        final MarketFile file = write("ETHUSDT.csv", CANDLES + ",funding_rate", 80, hour -> {
+            final String candle = START_MS + hour * HOUR_MS + ",9,9,9,9,";
+            if (!List.of(1, 2, 5).contains(hour / 8) || hour % 8 >= (defect.startsWith("five") ? 5 : 1)) {
+                return candle + (hour / 8 + 1) + "e-4";
+            }
+            return defect.equals("late") ? candle + hour / 8 + "e-4" : defect.equals("empty") ? candle : "";
+        });
+        assertThat(events(file, MarketEvent.Kind.FUNDING))
+                .isEqualTo(IntStream.range(0, 10)
+                        .mapToObj(n -> n * 480.0 + "=" + (n + 1) * 100_000)
+                        .toList());
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"bid,ask", "price,quantity", "mark_price,index_price"})
     void shouldPayTheLastPredictionBeforeEachFundingTime(String prices) throws IOException {

@@ -1,5 +1,9 @@
 package io.lockstep.marketfiles.text;
 
+import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
+import java.util.List;
+import java.util.ArrayList;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -11,7 +15,9 @@ import java.util.concurrent.TimeUnit;
  */
 final class RateColumn {
     private static final long HOUR_NS = TimeUnit.HOURS.toNanos(1);
-    private static final long USUAL_HOURS = 8;
+    private static final int USUAL_HOURS = 8;
+    /** At least one change in this many is at a funding time, if the column shows the last payment. */
+    private static final int ON_TIME_PARTS = 10;
     /** A row may be stamped this much before its hour. */
     private static final long EARLY_NS = TimeUnit.SECONDS.toNanos(1);
     /** A merged column changes after a row that is at most this much after the hour. */
@@ -68,23 +74,36 @@ final class RateColumn {
         return hours.values().stream().anyMatch(Hour::hasChange);
     }
 
-    /** The stated interval, or else the longest usual one that explains all changes of the rate. */
+    /** The hours whose first row has a new rate. A change to 0 is only the end of a payment in a column that is filled with zeros. */
+    private List<Long> changes() {
+        final List<Long> changes = new ArrayList<>();
+        Row before = null;
+        for (final Map.Entry<Long, Hour> each : hours.entrySet()) {
+            final Row row = each.getValue().first;
+            if (before != null && row.ratePpb != before.ratePpb && row.ratePpb != 0) {
+                changes.add(each.getKey());
+            }
+            before = row;
+        }
+        return changes;
+    }
+
+    /** The stated interval, or else the usual one that most often lies between two changes. A late or missing row shifts only a few. */
     long intervalNs() {
         if (statedHours > 0 || isPrediction()) {
             return (statedHours > 0 ? statedHours : USUAL_HOURS) * HOUR_NS;
         }
-        long interval = USUAL_HOURS;
-        long changedHour = 0;
-        Row before = null;
-        for (final Map.Entry<Long, Hour> each : hours.entrySet()) {
-            final Hour hour = each.getValue();
-            if (before != null && hour.first.ratePpb != before.ratePpb && hour.first.ratePpb != 0) {
-                while (changedHour != 0 && (each.getKey() - changedHour) % interval != 0) {
-                    interval /= 2;
-                }
-                changedHour = each.getKey();
+        final List<Long> changes = changes();
+        final long[] counts = new long[USUAL_HOURS + 1];
+        for (int i = 1; i < changes.size(); i++) {
+            final long step = changes.get(i) - changes.get(i - 1);
+            if (step <= USUAL_HOURS) {
+                counts[(int) step]++;
             }
-            before = hour.first;
+        }
+        int interval = USUAL_HOURS;
+        for (int shorter = USUAL_HOURS / 2; shorter > 0; shorter /= 2) {
+            interval = counts[shorter] > Math.max(1, counts[interval]) ? shorter : interval;
         }
         return interval * HOUR_NS;
     }
@@ -98,18 +117,44 @@ final class RateColumn {
     NavigableMap<Long, Long> payments() {
         final NavigableMap<Long, Long> payments = new TreeMap<>();
         announced.headMap(lastNs, true).forEach((dueNs, row) -> payments.put(dueNs, row.ratePpb));
-        final long intervalNs = intervalNs();
+        if (hours.isEmpty()) {
+            return payments;
+        }
+        final long interval = intervalNs() / HOUR_NS;
+        final List<Long> changes = changes();
         final boolean isPrediction = isPrediction();
-        hours.forEach((number, hour) -> {
-            final Hour before = hours.get(number - 1);
-            if (number * HOUR_NS % intervalNs != 0) {
-                return;
-            } else if (isPrediction && before != null) {
-                payments.put(number * HOUR_NS, before.last.ratePpb);
-            } else if (!isPrediction && (before != null || hour.first.timeNs - number * HOUR_NS <= LATE_NS)) {
-                payments.put(number * HOUR_NS, (hour.first.ratePpb == 0 ? hour.last : hour.first).ratePpb);
+        // A column that never changes at a funding time may show the next rate, which a strategy must not see early.
+        final boolean showsLastPayment = changes.isEmpty()
+                || changes.stream().filter(each -> each % interval == 0).count() * ON_TIME_PARTS >= changes.size();
+        final long firstNs = hours.firstEntry().getValue().first.timeNs;
+        for (Long hour = hours.firstKey(); hour != null; ) {
+            final long due = Math.floorDiv(hour, interval) * interval;
+            final Row row = isPrediction
+                    ? lastBefore(due)
+                    : showsLastPayment ? latestRate(due, due + interval) : firstAtOrBefore(due);
+            if (row != null && firstNs <= due * HOUR_NS + LATE_NS) {
+                payments.put(due * HOUR_NS, row.ratePpb);
             }
-        });
+            hour = hours.ceilingKey(due + interval);
+        }
         return payments;
+    }
+
+    private @Nullable Row lastBefore(long hour) {
+        final Hour before = hours.get(hour - 1);
+        return before == null ? null : before.last;
+    }
+
+    private @Nullable Row firstAtOrBefore(long hour) {
+        final Map.Entry<Long, Hour> found = hours.floorEntry(hour);
+        return found == null ? null : found.getValue().first;
+    }
+
+    /** Exchanges stamp many payments some milliseconds late, so a merge shows their rates only from the following row. */
+    private @Nullable Row latestRate(long fromHour, long toHour) {
+        return hours.subMap(fromHour, toHour).values().stream()
+                .flatMap(each -> Stream.of(each.first, each.last))
+                .reduce((earlier, later) -> later.ratePpb == 0 ? earlier : later)
+                .orElse(null);
     }
 }

@@ -108,7 +108,7 @@ final class TableInstruments {
                     .forEach((timeNs, ratePpb) ->
                             payments.add(new WithPayments.Payment(timeNs, numbers.get(index), ratePpb)));
             if (rates.get(i).isIntervalAssumed()) {
-                remarks.add(file.name() + ": " + columns.name(Column.FUNDING_RATE) + " of "
+                remarks.add(file + ": " + columns.name(Column.FUNDING_RATE) + " of "
                         + wanted.get(index).symbol() + " is read as a payment every "
                         + EventText.length(rates.get(i).intervalNs())
                         + ". For another interval, add a column funding_interval_hours");

@@ -43,6 +43,11 @@ public interface Cell {
     /** Closes a shard's position at its last price, if its size allows that, and ends the instrument's market data. */
     default void delist(Shard shard) {}
 
+    /** From the close that the engine sees to the open at which the instrument's latest order trades, in the engine's ticks. */
+    default long openGapTicks(int instrumentId) {
+        return 0;
+    }
+
     /** What the candles of an instrument have left open so far. */
     default ExitRange exitRange(int instrumentId) {
         return ExitRange.NONE;

@@ -2,7 +2,7 @@ package io.lockstep.backtest.cell;
 
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
-import io.lockstep.statemachine.engine.hedge.HedgedPosition;
+import io.lockstep.statemachine.engine.order.HedgeRole;
 import io.lockstep.statemachine.engine.hedge.Hedges;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
@@ -31,16 +31,14 @@ final class NextOpens {
     /** Sets the prices that an order meets. To be called when it is sent between two candles. */
     void apply(SyntheticOrder order, StrategySlot strategy) {
         final Shard shard = order.shard();
-        final HedgedPosition hedge = shard.owners().hedge(strategy.strategyId());
+        final boolean isHedged = shard.owners().hedge(strategy.strategyId()) != null;
         final int id = shard.instrument().instrumentId();
-        final TickCandle next = hedge != null || isLeg(shard, strategy) ? nextCandle.apply(id) : null;
+        final TickCandle next = isHedged || isLeg(shard, strategy) ? nextCandle.apply(id) : null;
         if (next != null) {
             final SimulatedInstrument instrument = instruments.get(id);
             final long closeTicks = instrument.toVenue(shard.book().bidTicks(), -1);
             // A live cell derives the limit of a slice or a hedge from the current quote.
-            final boolean isPricedByEngine =
-                    hedge != null && !(hedge.hedgesFills() && hedge.first().shard() == shard);
-            instrument.venueBook().shiftTakers(next.open() - closeTicks, isPricedByEngine);
+            instrument.venueBook().shiftTakers(next.open() - closeTicks, order.hedgeRole() != HedgeRole.NONE);
         }
     }
 

@@ -250,6 +250,13 @@ public final class PaperCell implements Cell {
     }
 
     @Override
+    public long openGapTicks(int instrumentId) {
+        final SimulatedInstrument instrument = instruments.get(instrumentId);
+        final long ticks = instrument.venueBook().takerShiftTicks();
+        return Long.signum(ticks) * instrument.toEngine(Math.abs(ticks));
+    }
+
+    @Override
     public ExitRange exitRange(int instrumentId) {
         return candles.exitRange(instrumentId);
     }

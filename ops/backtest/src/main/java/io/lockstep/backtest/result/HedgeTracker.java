@@ -1,5 +1,7 @@
 package io.lockstep.backtest.result;
 
+import io.lockstep.statemachine.engine.order.HedgeRole;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.archivetools.metrics.ExitType;
 import io.lockstep.archivetools.metrics.Fill;
 import io.lockstep.backtest.result.HedgedTrade.Totals;
@@ -55,6 +57,9 @@ final class HedgeTracker {
     private long sampledNs;
     private long largestUnits;
     private long nearestPpm;
+    /** The part of the engine's slippage that is only the gap from a close to the next open. */
+    private long openGapUnits;
+
     private GuardOutcome guard = GuardOutcome.NONE;
 
     /** The outcome before the current instant, in which a liquidation of the account may already have alarmed the guard. */
@@ -78,12 +83,22 @@ final class HedgeTracker {
                 owner.realisedUnits() + own.valueUnits(valuation.midTicks(shard.shardId())) - own.costUnits(),
                 own.bookedFeesUnits(),
                 owner.view().fundingUnits(),
-                isSecond ? position.slippageUnits() : 0,
+                isSecond ? position.slippageUnits() - openGapUnits : 0,
                 isSecond ? position.hedgedValueUnits() : 0,
                 isSecond ? position.unhedgedNs() : 0);
     }
 
-    void onFill(Fill fill) {
+    void onFill(Fill fill, long openGapTicks) {
+        final Shard second = position.second().shard();
+        final SyntheticOrder order = openGapTicks == 0 ? null : engine.orders().find(fill.orderId());
+        if (order != null
+                && order.shard() == second
+                && order.strategyId() == position.ownerId()
+                && order.hedgeRole() == HedgeRole.HEDGE) {
+            openGapUnits += Long.signum(fill.lots())
+                    * Long.signum(openGapTicks)
+                    * second.instrument().notionalUnits(Math.abs(openGapTicks), Math.abs(fill.lots()));
+        }
         if (fill.shardId() == position.first().shard().shardId()
                 || fill.shardId() == position.second().shard().shardId()) {
             filledNs = fill.timeNs();

@@ -82,9 +82,9 @@ public final class HedgedTrades {
         review();
     }
 
-    void onFill(Fill fill) {
+    void onFill(Fill fill, long openGapTicks) {
         if (!trackers.isEmpty()) {
-            trackers.values().forEach(tracker -> tracker.onFill(fill));
+            trackers.values().forEach(tracker -> tracker.onFill(fill, openGapTicks));
         }
     }
 

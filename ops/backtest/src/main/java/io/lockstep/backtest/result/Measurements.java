@@ -67,7 +67,7 @@ public final class Measurements {
         equity = new Equity(cashUnits());
         buyAndHold = new BuyAndHold(valuation, shardIds);
         labels = new TradeLabels(cell, valuation);
-        recorder = new Recorder(engine, valuation, days, labels, trades);
+        recorder = new Recorder(cell, valuation, days, labels, trades);
         cell.attach(recorder, recorder);
     }
 

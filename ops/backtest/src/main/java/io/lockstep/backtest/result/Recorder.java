@@ -1,5 +1,6 @@
 package io.lockstep.backtest.result;
 
+import io.lockstep.backtest.cell.Cell;
 import io.lockstep.archivetools.metrics.Days;
 import io.lockstep.archivetools.metrics.Dealing;
 import io.lockstep.archivetools.metrics.ExitType;
@@ -78,6 +79,7 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
     private final Slots<Explanation> explanations = new Slots<>();
     private final Slots<Booked> booked = new Slots<>();
     private final ExecutionDecoder decoder = new ExecutionDecoder(this);
+    private final Cell cell;
     private final EngineState engine;
     private final Valuation valuation;
     private final Days days;
@@ -93,9 +95,10 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
     private boolean areAllTakers;
     private boolean isFillForced;
 
-    Recorder(EngineState engine, Valuation valuation, Days days, TradeLabels labels, Consumer<Trade> closedTrades) {
+    Recorder(Cell cell, Valuation valuation, Days days, TradeLabels labels, Consumer<Trade> closedTrades) {
         this.labels = labels;
-        this.engine = engine;
+        this.cell = cell;
+        engine = cell.engine();
         this.valuation = valuation;
         this.days = days;
         names = new ShardLabels(engine);
@@ -414,10 +417,13 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
     private void record(Fill executed) {
         final Sent of = sent.get(executed.orderId());
         final double value = value(executed.shardId(), executed.priceTicks(), Math.abs(executed.lots()));
-        dealing.onFill(executed, value, of == null ? 0 : of.twiceMidTicks / 2.0);
+        // No order could have traded at the close, so the gap to the open is no slippage.
+        final long gapTicks = cell.openGapTicks(
+                engine.shards().get(executed.shardId()).instrument().instrumentId());
+        dealing.onFill(executed, value, of == null ? 0 : of.twiceMidTicks / 2.0 + gapTicks);
         days.onFill(executed.timeNs(), value);
         trades.onFill(executed);
-        hedges.onFill(executed);
+        hedges.onFill(executed, gapTicks);
         markOuts.onFill(executed, value);
         if (executed.positionLots() != 0
                 && Long.signum(executed.positionLots()) != Long.signum(executed.positionLots() - executed.lots())) {

@@ -224,6 +224,10 @@ public final class PaperBook {
         shiftsLimits = withLimits;
     }
 
+    public long takerShiftTicks() {
+        return shiftTicks;
+    }
+
     /** The worst displayed price that an order takes. */
     private long displayedLimitTicks(OrderTerms terms) {
         return shiftsLimits || terms.type().isMarket() ? limitTicks(terms) : limitTicks(terms) - shiftTicks;

@@ -80,8 +80,8 @@ final class Carry {
         final long nowUnits =
                 context.has(Behaviour.HEDGED_POSITIONS) ? Math.clamp(wantedUnits, -maxUnits, maxUnits) : wantedUnits;
         final long edgePpm = edgePpm(direction);
-        context.because("knownFundingRates", edgePpm == UNKNOWN ? 0 : 1, 1);
         if (edgePpm == UNKNOWN) {
+            context.because("knownFundingRates", 0, 1);
             return nowUnits;
         }
         context.because("edgePpm", edgePpm, enterPpm.get());
