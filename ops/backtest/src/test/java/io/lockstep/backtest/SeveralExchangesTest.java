@@ -135,8 +135,11 @@ final class SeveralExchangesTest {
                 "bybit/futures/ABCUSDT-5m.csv",
                 "timestamp,open,high,low,close,volume",
                 IntStream.range(0, 100)
-                        .mapToObj(i -> START_MS + i * 300_000L + ",1000,1010,990," + (i % 2 == 0 ? 1010 : 990) + ",5000.001"));
-        final JsonNode result = run(0, "--strategy perp-perp --param targetLots=1 --param makerForNs=0s --fees 0bp --to 2024-01-01T08:00:00Z");
+                        .mapToObj(i ->
+                                START_MS + i * 300_000L + ",1000,1010,990," + (i % 2 == 0 ? 1010 : 990) + ",5000.001"));
+        final JsonNode result = run(
+                0,
+                "--strategy perp-perp --param targetLots=1 --param makerForNs=0s --fees 0bp --to 2024-01-01T08:00:00Z");
         assertThat(result.get("fillList").findValues("price"))
                 .hasSizeGreaterThan(50)
                 .allMatch(price -> Math.abs(price.asDouble() - 1_000) < 0.2);

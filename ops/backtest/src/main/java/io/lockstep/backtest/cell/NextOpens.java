@@ -2,8 +2,8 @@ package io.lockstep.backtest.cell;
 
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
-import io.lockstep.statemachine.engine.order.HedgeRole;
 import io.lockstep.statemachine.engine.hedge.Hedges;
+import io.lockstep.statemachine.engine.order.HedgeRole;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.venue.exchange.listing.Market;

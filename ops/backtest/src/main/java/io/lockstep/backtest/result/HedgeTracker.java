@@ -1,7 +1,5 @@
 package io.lockstep.backtest.result;
 
-import io.lockstep.statemachine.engine.order.HedgeRole;
-import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.archivetools.metrics.ExitType;
 import io.lockstep.archivetools.metrics.Fill;
 import io.lockstep.backtest.result.HedgedTrade.Totals;
@@ -9,6 +7,8 @@ import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.hedge.HedgeLeg;
 import io.lockstep.statemachine.engine.hedge.HedgedPosition;
+import io.lockstep.statemachine.engine.order.HedgeRole;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.OwnPosition;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.risk.Margins;

@@ -1,6 +1,5 @@
 package io.lockstep.backtest.result;
 
-import io.lockstep.backtest.cell.Cell;
 import io.lockstep.archivetools.metrics.Days;
 import io.lockstep.archivetools.metrics.Dealing;
 import io.lockstep.archivetools.metrics.ExitType;
@@ -8,6 +7,7 @@ import io.lockstep.archivetools.metrics.Fill;
 import io.lockstep.archivetools.metrics.Latest;
 import io.lockstep.archivetools.metrics.Trade;
 import io.lockstep.archivetools.metrics.Trades;
+import io.lockstep.backtest.cell.Cell;
 import io.lockstep.backtest.cell.EventSink;
 import io.lockstep.backtest.cell.Faults;
 import io.lockstep.events.decode.ExecutionDecoder;
