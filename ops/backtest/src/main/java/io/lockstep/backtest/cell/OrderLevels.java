@@ -22,6 +22,10 @@ final class OrderLevels {
         this.instrument = instrument;
     }
 
+    long priceStepTicks() {
+        return instrument.priceStepTicks();
+    }
+
     /** Whether an order is a stop that reduces its shard's position. */
     static boolean isStopLoss(SyntheticOrder order) {
         return isStop(order) && reduces(order);

@@ -11,6 +11,10 @@ record PossibleExits(long worstTicks, long bestTicks) {
         final long top = targetTicks == 0 ? favourable : side * targetTicks;
         final long stopTicks = levels.nearestExit(candle, -side);
         long worst = stopTicks == 0 ? top : side * stopTicks;
+        if (targetTicks != 0 && favourable - top < levels.priceStepTicks()) {
+            // The extreme is a trade, so the quote that triggers the target may have stayed one step short of it.
+            worst = Math.min(worst, side * candle.close());
+        }
         long best = targetTicks == 0 ? adverse : top;
         for (final TrailingStop stop : levels.trailingStops(side)) {
             final long highest = side * stop.triggerTicks(side * top);

@@ -62,6 +62,13 @@ final class ExitRangeTest {
                 .hasSize(worst == best ? 0 : 1);
     }
 
+    @ParameterizedTest
+    @CsvSource({"BUY, 100 104.01 99 101", "SELL, 100 101 95.99 99"})
+    void shouldSpanTheCloseIfATargetIsOnlyJustReached(Side side, String candle) throws IOException {
+        final Result result = play(candle, s -> s.order(side, 1).market().takeAt(s.ticks(100 + 4 * side.sign())));
+        assertProfits(result, 1, 4, 4);
+    }
+
     /** The price advances by 5.25 * (exp(1 / 5.25) - 1) = 1.10 before it pulls back by 1%. */
     @ParameterizedTest
     @CsvSource({"BUY, 100 110 99.5 105, 0.09, 8.9", "SELL, 100 100.5 90 95, 0.11, 9.1"})
