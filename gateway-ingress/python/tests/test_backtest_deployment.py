@@ -134,10 +134,12 @@ def test_limit_entries_pay_the_taker_fee_unless_they_rest(engine: Engine) -> Non
     waiting = backtest(engine)
     assert (waiting["capital"], first_fill(waiting)) == (500, (200, 5))
     assert "wait in the engine" in str(waiting["notes"])
+    assert waiting["fillList"][0]["liquidity"] == "taker"
 
     add("cell.resting-entries = true")
     resting = backtest(engine)
     assert first_fill(resting) == (200, 2) and "wait in the engine" not in str(resting["notes"])
+    assert resting["fillList"][0]["liquidity"] == "maker"
 
 
 def test_one_of_several_bots_is_selected_by_name(engine: Engine) -> None:

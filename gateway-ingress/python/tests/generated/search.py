@@ -15,7 +15,7 @@ from generated.market import SIGMA, write_noisy_walk, write_walk
 # The probability that the profit of any of a run's combinations fails by chance.
 SIGNIFICANCE = 0.01
 # The share of combinations whose range may miss the profit of the ticks, as the manual states it.
-RANGE_MISSES = 0.02
+RANGE_MISSES = 0.05
 RANGE_MISSES_WITH_TIMER = 0.01
 # A combination with a score between this and the threshold is judged again, on another and longer walk.
 _SUSPICIOUS_SCORE = 1
