@@ -19,10 +19,12 @@ final class MissingFunding {
 
     private final EngineState engine;
     private final List<Perpetual> perpetuals = new ArrayList<>();
+    private final long firstOrderId;
     private long reviewNs;
 
     MissingFunding(EngineState engine) {
         this.engine = engine;
+        firstOrderId = engine.orders().nextOrderId();
         for (int id = 0; id < engine.shards().end(); id++) {
             final Shard shard = engine.shards().find(id);
             if (shard != null
@@ -43,6 +45,8 @@ final class MissingFunding {
 
     void finish(long endNs, List<String> warnings, List<String> notes) {
         final ShardLabels labels = new ShardLabels(engine);
+        // Missing rates may be why a strategy never traded.
+        final boolean isIdle = engine.orders().nextOrderId() == firstOrderId;
         for (final Perpetual each : perpetuals) {
             if (endNs > each.awaitedNs + AT_END_NS) {
                 each.judge();
@@ -54,7 +58,7 @@ final class MissingFunding {
                         + " without funding rates in the data, so no funding was booked, first at "
                         + EventText.time(each.certainCount > 0 ? each.firstCertainNs : each.firstLikelyNs)
                         + ": add its funding rates to --source");
-            } else if (each.hasPassedFunding && each.shard.book().nextFundingNs() == 0) {
+            } else if (isIdle && each.hasPassedFunding && each.shard.book().nextFundingNs() == 0) {
                 notes.add("the data has no funding rates for " + label);
             }
         }
