@@ -121,7 +121,7 @@ final class SideDataTest {
     @ParameterizedTest
     @ValueSource(strings = {"bid,ask", "price,quantity", "mark_price,index_price"})
     void shouldPayTheLastPredictionBeforeEachFundingTime(String prices) throws IOException {
-        final IntFunction<String> row = i -> START_MS + (i + 1) * 10 * MINUTE_MS + ",9,10," + (i + 1) + "e-6";
+        final IntFunction<String> row = i -> START_MS + (i + 1) * 10L * MINUTE_MS + ",9,10," + (i + 1) + "e-6";
         final MarketFile guessed = write("ETHUSDT.csv", "timestamp," + prices + ",funding_rate", 100, row);
         assertThat(events(guessed, MarketEvent.Kind.FUNDING)).containsExactly("480.0=47000", "960.0=95000");
         assertThat(findings(guessed)).singleElement().asString().contains("a payment every 8h");
@@ -133,7 +133,7 @@ final class SideDataTest {
                 "ETHUSDT.csv",
                 "timestamp,bid,ask,funding_rate,next_funding_time",
                 30,
-                i -> START_MS + i * 10 * MINUTE_MS + ",9,10," + i + "e-6," + (START_MS + (i / 12 + 1) * 2 * HOUR_MS));
+                i -> START_MS + i * 10L * MINUTE_MS + ",9,10," + i + "e-6," + (START_MS + (i / 12 + 1) * 2L * HOUR_MS));
         assertThat(events(file, MarketEvent.Kind.FUNDING)).containsExactly("120.0=11000", "240.0=23000");
         assertThat(findings(file)).isEmpty();
     }
@@ -161,7 +161,7 @@ final class SideDataTest {
         "ETHUSDT.csv, 1, funding_rate (APR)",
         "spot/ETHUSDT.csv, 1, 'mark_price,funding_rate'"
     })
-    void shouldNameTheColumnsThatItCannotUse(String name, int hours, String columns) throws IOException {
+    void shouldNameTheColumnsThatItCannotUse(String name, long hours, String columns) throws IOException {
         final String values = columns.replaceAll("[^,]+", "0.001");
         final MarketFile file =
                 write(name, CANDLES + "," + columns, 20, i -> START_MS + i * hours * HOUR_MS + ",9,9,9,9," + values);

@@ -95,7 +95,7 @@ final class HedgeTracker {
                 && order.shard() == second
                 && order.strategyId() == position.ownerId()
                 && order.hedgeRole() == HedgeRole.HEDGE) {
-            openGapUnits += Long.signum(fill.lots())
+            openGapUnits += (long) Long.signum(fill.lots())
                     * Long.signum(openGapTicks)
                     * second.instrument().notionalUnits(Math.abs(openGapTicks), Math.abs(fill.lots()));
         }
