@@ -40,8 +40,9 @@ final class PriceSource {
     /** Whether the rate is known, and not merely 0 because none has been announced yet. */
     boolean hasFundingRate(Leg leg) {
         final Book book = leg.shard().book();
+        final boolean isAssumed = book.markTicks() == 0 && assumedFundingPpb.get() != 0;
         return isFundingKnown(leg)
-                && (leg.isSpot() || book.markTicks() == 0 || book.nextFundingNs() != 0 || book.fundingRatePpb() != 0);
+                && (leg.isSpot() || isAssumed || book.nextFundingNs() != 0 || book.fundingRatePpb() != 0);
     }
 
     /** What a long position pays in an hour, in parts per billion, whatever the venue's interval. */
