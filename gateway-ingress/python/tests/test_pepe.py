@@ -30,6 +30,10 @@ class Watch(Bot):
 """
 
 
+# Without a forecast, the pair opens on the first rates instead of after some days.
+PAIR = "--strategy=perp-perp --param=forecastNs=0s --param=holdNs=7d"
+
+
 @pytest.fixture
 def exchange() -> Iterator[Exchange]:
     captured = Path(os.environ.get("LOCKSTEP_DATA", "")) / "captured"
@@ -58,7 +62,7 @@ def power_off(up) -> None:
 
 def test_pepe_stays_hedged_until_its_stop(machine: Machine, exchange: Exchange) -> None:
     pairs = "binance:1000PEPE/USDT:USDT,okx:PEPE/USDT:USDT"
-    machine.init(f"--strategy=perp-perp --pairs={pairs} --exchange=binance:{exchange.url},okx:{exchange.url}")
+    machine.init(f"{PAIR} --pairs={pairs} --exchange=binance:{exchange.url},okx:{exchange.url}")
     up = machine.start("up", "up.log")
 
     def ledgers() -> tuple[Ledger, Ledger]:
@@ -102,7 +106,7 @@ def test_pepe_stays_hedged_until_its_stop(machine: Machine, exchange: Exchange) 
 )
 def test_a_stop_fires_after_a_reboot_with_unreadable_rules(machine, exchange, path, rows, name, symbol, field) -> None:
     pairs = "binance:1000PEPE/USDT:USDT,okx:PEPE/USDT:USDT"
-    machine.init(f"--strategy=perp-perp --pairs={pairs} --exchange=binance:{exchange.url},okx:{exchange.url}")
+    machine.init(f"{PAIR} --pairs={pairs} --exchange=binance:{exchange.url},okx:{exchange.url}")
     up = machine.start("up", "up.log")
 
     def await_coins(*coins: int) -> None:
