@@ -37,7 +37,7 @@ record SideData(Marks marks, boolean hasPayments) {
         return new SideData(isAtClose ? Marks.AT_CLOSE : Marks.AT_ROW_TIME, hasPayments);
     }
 
-    /** Of the mark prices from another column. */
+    /** The sum of the differences between the mark price and another price column. */
     private static double distance(Column price, Columns columns, List<SampleRow> data, NumberText numbers) {
         return data.stream()
                 .mapToDouble(row -> Math.abs(numbers.approximate(row.field(columns.place(price)))
