@@ -79,11 +79,11 @@ def test_on_candles_fills_and_stops_are_hedged_and_a_liquidation_is_avoided(engi
 
     spot, perpetual = (result.fills[result.fills.market == market] for market in ("spot", "perpetual"))
     assert list(spot.position) == list(-perpetual.position) == [4, 0, 3, 6, 3, 0]
-    assert list(perpetual.time.dt.hour) == [2, 4, 5, 5, 8, 8]
-    assert not result.warnings
+    assert list(perpetual.time.dt.hour) == [1, 4, 5, 5, 8, 8]
+    assert ["held across a funding time" in each for each in result.warnings] == [True]
     assert [(each.target, each.imbalance) for each in seen[:6] if each] == [
         (0, 0),
-        (0, 4),
+        (0, 0),
         (0, 0),
         (0, -4),
         (0, 0),

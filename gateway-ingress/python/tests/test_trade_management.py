@@ -53,7 +53,7 @@ def test_a_managed_short_with_slippage(engine):
     assert list(result.fills.time.dt.hour) == [1, 2, 4, 7, 8]
     assert list(result.fills.quantity) == [4, 1, 3, 4, 4]
     assert list(result.fills.price) == [99, 121.31, 101.11, 99, 90.9]  # at a close, the ask is 0.1 higher
-    assert not result.warnings
+    assert ["held across a funding time" in each for each in result.warnings] == [True]
 
 
 @pytest.mark.slow
