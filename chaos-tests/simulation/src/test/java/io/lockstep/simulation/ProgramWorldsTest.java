@@ -34,6 +34,7 @@ final class ProgramWorldsTest {
             longs = {
                 40_071, // a fee of a SHIB account was booked as rounding
                 45_020, // a stop that became an entry counted -1 slices, and 65,535 after a restore
+                141_005, // the modelled gateway did not replace a silent stream, unlike a real one
                 700_290 // a later withdrawal hid one from a gateway's outage
             })
     void shouldPassAWorldThatOnceFailed(long seed) {

@@ -1,5 +1,6 @@
 package io.lockstep.simulation.world;
 
+import io.lockstep.gatewayegress.account.AccountWatch;
 import com.typesafe.config.Config;
 import io.lockstep.cell.Harness;
 import io.lockstep.codecs.log.ExecutionReportDecoder;
@@ -101,6 +102,7 @@ public final class ModelledGateway implements ClusterLink.Listener {
     private final LogWriter writer;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final List<Account> accounts = new ArrayList<>();
+    private final List<AccountWatch> watches = new ArrayList<>();
     private final List<ModelledWire> wires = new ArrayList<>();
     private boolean isClosing;
 
@@ -162,9 +164,9 @@ public final class ModelledGateway implements ClusterLink.Listener {
         return wire;
     }
 
-    /** Keeps the read position in the log, as a gateway process does. */
+    /** Keeps the read position in the log and watches each account, as a gateway process does. */
     void useBookmarks() {
-        accounts.forEach(account -> account.gateway.watch());
+        accounts.forEach(account -> watches.add(account.gateway.watch()));
     }
 
     LogWriter writer() {
@@ -189,6 +191,7 @@ public final class ModelledGateway implements ClusterLink.Listener {
             }
             account.gateway.poll(nowNs);
         }
+        watches.forEach(watch -> watch.poll(nowNs));
     }
 
     private boolean offer(DirectBuffer buffer, int offset, int length) {
