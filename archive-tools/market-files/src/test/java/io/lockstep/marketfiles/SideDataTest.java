@@ -116,6 +116,28 @@ final class SideDataTest {
                 .isEqualTo(IntStream.range(0, 10)
                         .mapToObj(n -> n * 480.0 + "=" + (n + 1) * 100_000)
                         .toList());
+        assertThat(findings(file)).noneMatch(each -> each.contains("funding_rate"));
+    }
+
+    @Test
+    void shouldWarnIfEveryMergedRateIsLate() throws IOException {
+        final MarketFile file = write(
+                "ETHUSDT.csv",
+                CANDLES + ",funding_rate",
+                80,
+                hour -> START_MS + hour * HOUR_MS + ",9,9,9,9," + ((hour + 7) / 8 + 1) + "e-4");
+        assertThat(findings(file)).singleElement().asString().contains("changes only after the funding times");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {4, 2, 1})
+    void shouldWarnIfTheIntervalOfAMergedRateShortens(int hours) throws IOException {
+        final MarketFile file = write(
+                "ETHUSDT.csv",
+                CANDLES + ",funding_rate",
+                96 + 6 * hours,
+                hour -> START_MS + hour * HOUR_MS + ",9,9,9,9," + (hour - hour % (hour < 96 ? 8 : hours) + 1) + "e-5");
+        assertThat(findings(file)).singleElement().asString().contains("every 8h, but changes more often from 2024-01-05");
     }
 
     @ParameterizedTest

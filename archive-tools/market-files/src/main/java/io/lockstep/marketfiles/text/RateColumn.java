@@ -1,5 +1,6 @@
 package io.lockstep.marketfiles.text;
 
+import java.util.OptionalLong;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,8 @@ final class RateColumn {
     private static final int USUAL_HOURS = 8;
     /** At least one change in this many is at a funding time, if the column shows the last payment. */
     private static final int ON_TIME_PARTS = 10;
+    /** This many changes in a row at another interval are no accident of late or missing rows. */
+    private static final int CHANGED_INTERVAL_STEPS = 4;
     /** A row may be stamped this much before its hour. */
     private static final long EARLY_NS = TimeUnit.SECONDS.toNanos(1);
     /** A merged column changes after a row that is at most this much after the hour. */
@@ -113,6 +116,28 @@ final class RateColumn {
         return announced.isEmpty() && statedHours == 0 && (isPrediction() || intervalNs() < USUAL_HOURS * HOUR_NS);
     }
 
+    /** Whether the rate almost never changes at a funding time, although it is no running prediction. */
+    boolean changesAfterFundingTimes() {
+        final long interval = intervalNs() / HOUR_NS;
+        final List<Long> changes = changes();
+        return !isPrediction()
+                && changes.stream().filter(each -> each % interval == 0).count() * ON_TIME_PARTS < changes.size();
+    }
+
+    /** The time from which the rate changes more often than it is paid, if it does. */
+    OptionalLong shorterIntervalFromNs() {
+        final long interval = intervalNs() / HOUR_NS;
+        final List<Long> changes = isPrediction() || statedHours > 0 ? List.of() : changes();
+        int steps = 0;
+        for (int i = 1; i < changes.size(); i++) {
+            steps = changes.get(i) - changes.get(i - 1) <= interval / 2 ? steps + 1 : 0;
+            if (steps == CHANGED_INTERVAL_STEPS) {
+                return OptionalLong.of(changes.get(i - steps) * HOUR_NS);
+            }
+        }
+        return OptionalLong.empty();
+    }
+
     /** The rate of each payment, by its time. */
     NavigableMap<Long, Long> payments() {
         final NavigableMap<Long, Long> payments = new TreeMap<>();
@@ -121,11 +146,9 @@ final class RateColumn {
             return payments;
         }
         final long interval = intervalNs() / HOUR_NS;
-        final List<Long> changes = changes();
         final boolean isPrediction = isPrediction();
         // A column that never changes at a funding time may show the next rate, which a strategy must not see early.
-        final boolean showsLastPayment = changes.isEmpty()
-                || changes.stream().filter(each -> each % interval == 0).count() * ON_TIME_PARTS >= changes.size();
+        final boolean showsLastPayment = !changesAfterFundingTimes();
         final long firstNs = hours.firstEntry().getValue().first.timeNs;
         for (Long hour = hours.firstKey(); hour != null; ) {
             final long due = Math.floorDiv(hour, interval) * interval;

@@ -107,14 +107,28 @@ final class TableInstruments {
             payments(i)
                     .forEach((timeNs, ratePpb) ->
                             payments.add(new WithPayments.Payment(timeNs, numbers.get(index), ratePpb)));
-            if (rates.get(i).isIntervalAssumed()) {
-                remarks.add(file + ": " + columns.name(Column.FUNDING_RATE) + " of "
-                        + wanted.get(index).symbol() + " is read as a payment every "
-                        + EventText.length(rates.get(i).intervalNs())
-                        + ". For another interval, add a column funding_interval_hours");
-            }
+            final String column = file + ": " + columns.name(Column.FUNDING_RATE) + " of "
+                    + wanted.get(index).symbol();
+            doubts(rates.get(i)).forEach(each -> remarks.add(column + each));
         }
         return new WithPayments(table, payments, remarks);
+    }
+
+    /** Why the payments may be wrong. Each text follows the column's name. */
+    private static List<String> doubts(RateColumn column) {
+        final List<String> doubts = new ArrayList<>();
+        final String reading = " is read as a payment every " + EventText.length(column.intervalNs());
+        if (column.isIntervalAssumed()) {
+            doubts.add(reading + ". For another interval, add a column funding_interval_hours");
+        }
+        column.shorterIntervalFromNs()
+                .ifPresent(fromNs -> doubts.add(reading + ", but changes more often from " + EventText.time(fromNs)
+                        + ", so payments may be missing. Add a separate file of payments"));
+        if (column.changesAfterFundingTimes()) {
+            doubts.add(" changes only after the funding times, so each rate is paid at the following one."
+                    + " If the rates were merged from late times, round those times to the hour first");
+        }
+        return doubts;
     }
 
     private SymbolColumn column(ToIntBiFunction<String, String> numbers) {
