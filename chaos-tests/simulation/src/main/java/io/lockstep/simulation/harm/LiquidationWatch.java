@@ -8,10 +8,9 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.risk.Margins;
 import io.lockstep.venue.exchange.account.Holding;
-import io.lockstep.venue.exchange.account.PaperAccount;
 import java.util.Set;
 
-/** The liquidation price that the cell reports is the venue's, unless a fault or an unreported transfer hides a change of the account. */
+/** The liquidation price that the cell reports is the venue's, unless a fault, or a fill or transfer that is not reported yet, hides a change of the account. */
 record LiquidationWatch(Evidence evidence, Deadlines deadlines, Causes causes) {
     /** 10 USDT. A small difference of the wallet moves the liquidation price of a small position far. */
     private static final long TOLERATED_UNITS = 1_000_000_000;
@@ -27,6 +26,7 @@ record LiquidationWatch(Evidence evidence, Deadlines deadlines, Causes causes) {
                     || !margins.isKnown(shard)
                     || causes.isTroubled(owner)
                     || Causes.isRestricted(owner, state)
+                    || shard.position().lots() != holding(market).positionLots()
                     || Math.abs(shard.accounts().walletUnits() - walletUnits(market)) > TOLERATED_UNITS) {
                 continue;
             }
@@ -60,12 +60,13 @@ record LiquidationWatch(Evidence evidence, Deadlines deadlines, Causes causes) {
 
     private long venueTicks(TradedMarket market) {
         final ModelledVenue venue = evidence.world().venue(market);
-        final PaperAccount account = venue.account(market);
-        final Holding holding = account.holding(venue.listing(market));
-        return holding.positionLots() == 0
-                ? 0
-                : venue.exchange()
-                        .margins()
-                        .liquidationTicks(account, holding.held().getFirst());
+        return venue.exchange()
+                .margins()
+                .liquidationTicks(venue.account(market), holding(market).held().getFirst());
+    }
+
+    private Holding holding(TradedMarket market) {
+        final ModelledVenue venue = evidence.world().venue(market);
+        return venue.account(market).holding(venue.listing(market));
     }
 }
