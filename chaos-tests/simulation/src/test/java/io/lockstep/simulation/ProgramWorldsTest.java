@@ -35,6 +35,8 @@ final class ProgramWorldsTest {
                 40_071, // a fee of a SHIB account was booked as rounding
                 45_020, // a stop that became an entry counted -1 slices, and 65,535 after a restore
                 141_005, // the modelled gateway did not replace a silent stream, unlike a real one
+                150_396, // a silent stream hid a fill, so the liquidation price was that of the former position
+                150_987, // the second leg's rest became tradable first, and the first leg's rest stayed open
                 700_290 // a later withdrawal hid one from a gateway's outage
             })
     void shouldPassAWorldThatOnceFailed(long seed) {

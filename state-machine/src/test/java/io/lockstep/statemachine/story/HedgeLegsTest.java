@@ -89,6 +89,22 @@ final class HedgeLegsTest {
     }
 
     @Test
+    void shouldCloseTheFirstLegsRestThatBecomesTradableWhileTheSecondLegsIsClosed() {
+        run("three-markets; instrument 0 BINANCE_SPOT BTCUSDT minNotional=100");
+        run("instrument 2 BINANCE_USDM BTCUSDT minNotional=250; portfolio 1 bot: 0 2; claim 1; start 1");
+        run("decide 1 seq=1 at=1000000 | HEDGE_TARGET 0 5 key=2, HEDGE_SETTING 0 1@1 key=2");
+        run("fill 1/EA-1 5@99 trade=1; fill 2/EA-1 5@99 trade=1 TAKER SELL shard=2");
+        run("portfolio 2 scripted 2; fill 900/EA-1 8@100 trade=2 shard=2 owner=2; exit 1");
+        run("fill 3/EA-1 4@101 trade=2 SELL; report 3/EA-1 CANCELLED");
+        run("fill 4/EA-1 4@101 trade=3 TAKER shard=2; report 4/EA-1 EXPIRED shard=2; time +500ms; restart");
+        assertThat(run("fill 901/EA-1 8@100 trade=4 SELL shard=2 owner=2; time +1000ms; quote 2 50@99 50@101"))
+                .anyMatch(line -> line.contains("place 5/EA-1 BTCUSDT.usdm#1 BUY 1@"));
+
+        assertThat(run("quote 0 50@102 50@103; fill 5/EA-1 1@101 trade=5 TAKER shard=2"))
+                .anyMatch(line -> line.contains(" place ") && line.contains("BTCUSDT.spot#0 SELL 1@"));
+    }
+
+    @Test
     void shouldPlaceTheStopOfARestThatAnotherOwnersFillMakesTradable() {
         run("three-markets; instrument 2 BINANCE_USDM BTCUSDT minNotional=250; portfolio 1 bot: 2 0; claim 1; start 1");
         run("portfolio 2 scripted 2; fill 900/EA-1 8@100 trade=1 shard=2 owner=2");

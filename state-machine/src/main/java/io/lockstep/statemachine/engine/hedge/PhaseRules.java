@@ -94,15 +94,17 @@ final class PhaseRules implements HedgeRules {
 
     /** A rest below the minimum order becomes tradable without a fill, as when an offsetting owner leaves. A stopped strategy would never close it. */
     private boolean hasClosableRest(HedgedPosition position) {
-        final HedgeLeg first = position.first();
         if (position.phase != Phase.FLAT
                 || position.hedgesFills
-                || first.units() != first.knownUnits
-                || first.isFlat()) {
+                || !(hasBecomeTradable(position.first()) || hasBecomeTradable(position.second()))) {
             return false;
         }
         final StrategySlot slot = state.strategies().find(position.ownerId());
         return slot == null || slot.state() != StrategyState.RUNNING;
+    }
+
+    private static boolean hasBecomeTradable(HedgeLeg leg) {
+        return leg.units() == leg.knownUnits && !leg.isFlat();
     }
 
     private void updateSide(HedgedPosition position) {
