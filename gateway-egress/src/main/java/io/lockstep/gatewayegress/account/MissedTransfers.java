@@ -63,7 +63,9 @@ final class MissedTransfers implements BookingReader.Source {
         this.others = others;
     }
 
+    /** In a recovery, stops wait for the comparison with the ledger, so the history is read without a pause. */
     void onLease(long nowNs, @Nullable HistoryMark mark) {
+        nextReadNs = mark != null && mark.isRecovering() ? 0 : nextReadNs;
         coverage = mark == null
                 ? new Coverage(nowNs, nowNs, List.of())
                 : new Coverage(
