@@ -37,6 +37,10 @@ final class ProgramWorldsTest {
                 141_005, // the modelled gateway did not replace a silent stream, unlike a real one
                 150_396, // a silent stream hid a fill, so the liquidation price was that of the former position
                 150_987, // the second leg's rest became tradable first, and the first leg's rest stayed open
+                160_862, // an owner's part of a fee in BNB was rounded up
+                161_341, // after a restore and two takeovers, a stop waited for the pause between reads of the
+                // transfers
+                161_412, // another owner's stop took the backstop of the second leg between a slice and its hedge
                 700_290 // a later withdrawal hid one from a gateway's outage
             })
     void shouldPassAWorldThatOnceFailed(long seed) {

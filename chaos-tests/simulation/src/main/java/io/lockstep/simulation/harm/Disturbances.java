@@ -20,13 +20,17 @@ import io.lockstep.statemachine.engine.order.HedgeRole;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import io.lockstep.statemachine.engine.protection.OwnerStops;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
+import io.lockstep.statemachine.headline.HedgeFigures;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 final class Disturbances {
     private final Evidence evidence;
     private final Map<Owner, Long> lastNs = new HashMap<>();
+    private final Set<Long> stops = new HashSet<>();
 
     Disturbances(Evidence evidence) {
         this.evidence = evidence;
@@ -55,6 +60,19 @@ final class Disturbances {
                     || (slot != null && Causes.isRestricted(owner, state))) {
                 note(owner, state);
             }
+        }
+        step.onOutputs(
+                new OrderChangedDecoder(), changed -> onOrder(state.orders().find(changed.orderId()), state));
+    }
+
+    /** Another owner's new stop can take the only backstop of a second leg, after the slice that needs it has been sent. */
+    private void onOrder(@Nullable SyntheticOrder order, EngineState state) {
+        if (order != null && order.isStop() && stops.add(order.orderId())) {
+            HedgeFigures.positions(state).stream()
+                    .filter(each -> each.second().shard() == order.shard()
+                            && !each.isFlat()
+                            && OwnerStops.areBackstopsTaken(state.scopes(), order.shard(), each.ownerId()))
+                    .forEach(each -> note(Owner.of(each, each.first()), state));
         }
     }
 

@@ -8,6 +8,7 @@ import io.lockstep.simulation.stops.Message;
 import io.lockstep.simulation.stops.StopChecker;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.ClusterObserver;
+import io.lockstep.simulation.world.FeeCoin;
 import io.lockstep.simulation.world.Markets;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.EngineState;
@@ -155,9 +156,12 @@ public final class PnlWatch {
         final long toleranceUnits = hasWriteOff
                 ? fill.feeUnits() + value(owner.shardId(), units + fill.units(), Math.abs(midTicks - fill.priceTicks()))
                 : isCrossed ? fill.feeUnits() : fill.feeUnits() / 500; // a fee in coins reduces the quantity
+        // A part of a fee is rounded to a whole unit of its asset.
+        final long roundingUnits =
+                fill.feeAsset().equals(FeeCoin.ASSET) && units < fill.units() ? FeeCoin.PRICE_USDT : 0;
         return new Flow(
                 -value(owner.shardId(), change(owner), fill.priceTicks()) - feeUnits,
-                toleranceUnits,
+                toleranceUnits + roundingUnits,
                 "a fill with a fee in " + fill.feeAsset());
     }
 

@@ -1,6 +1,5 @@
 package io.lockstep.simulation.world;
 
-import io.lockstep.gatewayegress.account.AccountWatch;
 import com.typesafe.config.Config;
 import io.lockstep.cell.Harness;
 import io.lockstep.codecs.log.ExecutionReportDecoder;
@@ -12,6 +11,7 @@ import io.lockstep.gatewayegress.GracefulShutdown;
 import io.lockstep.gatewayegress.account.AccountGateway;
 import io.lockstep.gatewayegress.account.AccountSettings;
 import io.lockstep.gatewayegress.account.AccountShutdown;
+import io.lockstep.gatewayegress.account.AccountWatch;
 import io.lockstep.gatewayegress.account.GatewayStatistics;
 import io.lockstep.gatewayegress.discovery.Election;
 import io.lockstep.gatewayegress.outbox.OutboxReader;
