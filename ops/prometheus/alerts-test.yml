@@ -362,7 +362,22 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, cell: "second"}
             exp_annotations:
-              summary: "Fewer than two members respond: the cell processes nothing"
+              summary: "No majority of the members responds: the cell processes nothing"
+              runbook_url: "ops/runbooks/alerts.md#lockstepquorumlost"
+
+  - name: QuorumLost, in a cell of one member
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_engine_leader{instance="a",process_kind="member"}', values: 1x4 stale}
+      - {series: 'up{job="lockstep",instance="a",process_kind="member"}', values: 1x4 0x20}
+    alert_rule_test:
+      - {alertname: LockstepQuorumLost, eval_time: 3m, exp_alerts: []}
+      - alertname: LockstepQuorumLost
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: "No majority of the members responds: the cell processes nothing"
               runbook_url: "ops/runbooks/alerts.md#lockstepquorumlost"
 
   - name: QuorumAtRisk
@@ -674,7 +689,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, stage: "prod"}
             exp_annotations:
-              summary: "Fewer than two members respond: the cell processes nothing"
+              summary: "No majority of the members responds: the cell processes nothing"
               runbook_url: "ops/runbooks/alerts.md#lockstepquorumlost"
 
   - name: CellWithoutBudget, only when no risk service sees a valid one

@@ -209,12 +209,15 @@ groups:
 
   - name: lockstep-cluster
     rules:
+      # Without targets that have the label process_kind="member", a cell counts as three members.
       - alert: LockstepQuorumLost
-        expr: (count by (cell, stage) (lockstep_engine_leader) or 0 * count by (cell, stage) (up{job="lockstep"})) < 2
+        expr: >-
+          (count by (cell, stage) (lockstep_engine_leader) or 0 * count by (cell, stage) (up{job="lockstep"}))
+          <= (count by (cell, stage) (up{job="lockstep", process_kind="member"}) or 3 + 0 * count by (cell, stage) (up{job="lockstep"})) / 2
         for: 10s
         labels: {severity: critical}
         annotations:
-          summary: "Fewer than two members respond: the cell processes nothing"
+          summary: "No majority of the members responds: the cell processes nothing"
           runbook_url: "ops/runbooks/alerts.md#lockstepquorumlost"
 
       - alert: LockstepQuorumAtRisk

@@ -1,4 +1,5 @@
-# Scrapes a cell on this machine with the default ports: prometheus --config.file ops/prometheus/prometheus.yml
+# Scrapes three members, a feed and a gateway on this machine. lockstep up writes a copy with the targets of your deployment
+# into its data directory.
 global:
   scrape_interval: 5s
   evaluation_interval: 5s

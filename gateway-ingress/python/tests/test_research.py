@@ -7,7 +7,10 @@ import pytest
 import lockstep
 from candles import random_candles
 from conftest import Engine
-from manual import python_blocks
+from manual import ROOT
+
+# The manual's first bot without its stop, and with a target on every bar.
+REBALANCING_BOT = ROOT / "chaos-tests/benchmarks/src/main/resources/io/lockstep/benchmarks/python/cross.py"
 
 
 @pytest.mark.slow
@@ -24,7 +27,7 @@ def test_same_trades_as_vectorbt(engine: Engine, real_candles: Path, monkeypatch
     expected = vectorbt.Portfolio.from_orders(
         candles.close.iloc[:-1], weights, size_type="targetpercent", init_cash=10_000, fees=0.001, freq="1h"
     )
-    Path("cross.py").write_text(python_blocks("strategies/python.md")[0])
+    Path("cross.py").write_text(REBALANCING_BOT.read_text())
 
     result = lockstep.backtest("cross.py", candles, end=candles.index[-1])
 

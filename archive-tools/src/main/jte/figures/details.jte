@@ -2,8 +2,9 @@
 @import io.lockstep.archivetools.figures.RoundedTable
 @import io.lockstep.archivetools.figures.Tables
 @param PerformanceView view
-${RoundedTable.of("Results by instrument", Tables.instruments(view.result()))}
-${RoundedTable.of("Results by exit reason", Tables.exits(view.result()))}
+!{var tables = new RoundedTable(view.result());}
+${tables.breakdown("Results by instrument", Tables.instruments(view.result()))}
+${tables.breakdown("Results by exit reason", Tables.exits(view.result()))}
 <h2>Metrics</h2>
 <table class="figures">
   @for(var figure : view.figures())

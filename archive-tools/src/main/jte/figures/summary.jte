@@ -2,7 +2,7 @@
 @import io.lockstep.archivetools.metrics.Metric
 @import io.lockstep.archivetools.metrics.Performance
 @param Performance result
-!{var equity = result.equity(); var trades = result.trades().total(); String asset = result.asset();}
+!{var equity = result.equity(); var trades = result.trades().whole(); String asset = result.asset();}
 <section class="cards">
   <div>
     <h2>Profit</h2><p class="value ${Words.style(equity.profitUnits())}">${Words.money(equity.profitUnits(), asset)}</p>

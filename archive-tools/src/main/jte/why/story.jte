@@ -10,11 +10,11 @@
 <head>
   <meta charset="utf-8">
   <meta name="viewport" content="width=device-width">
-  <title>${story.title()}</title>
+  <title>${page.text(story.title())}</title>
   <style>$unsafe{page.style()}</style>
 </head>
 <body>
-<h1>${story.title()}</h1>
+<h1>${page.text(story.title())}</h1>
 <p class="soft">proposed by ${story.owner()}${story.quantityUnit() == null ? "" : " · its log entries count " + story.quantityUnit()} · ${Release.NAME}</p>
 @if(story.reason() != null)
   <p class="bad">${story.reason()}</p>
@@ -46,7 +46,7 @@ ${new Timeline(story)}
   !{var cause = story.cause();}
   <h2>Cause</h2>
   <p class="soft">${StoryText.time(cause.timeNs())} UTC, position ${cause.position()}${cause.leader() < 0 ? "" : ", leader: member " + cause.leader()}</p>
-  <p><code>${cause.entry()}</code></p>
+  <p><code>${page.text(cause.entry())}</code></p>
   <table>
     <tr><th>instrument</th><th></th><th>bid</th><th>quantity</th><th>ask</th><th>quantity</th></tr>
     @for(var market : cause.books())
@@ -66,9 +66,9 @@ ${new Timeline(story)}
 
 @for(var fill : story.fills())
   <h2>Filled ${Quantities.text(fill.quantity(), story.quantityUnit())} at ${fill.price()}</h2>
-  <p>${fill.liquidity()}, fee ${fill.fee()}, trade ${fill.tradeId()}</p>
-  <p><code>${fill.postings()}</code></p>
-  <p><code>${fill.position()}</code></p>
+  <p>${fill.liquidity()}, fee ${page.text(fill.fee())}, trade ${fill.tradeId()}</p>
+  <p><code>${page.text(fill.postings())}</code></p>
+  <p><code>${page.text(fill.position())}</code></p>
 @endfor
 
 <h2>All steps</h2>
@@ -77,7 +77,7 @@ ${new Timeline(story)}
     <tr>
       <td>${StoryText.time(step.timeNs())}</td><td>${step.place()}</td>
       @if(step.text().length() <= StoryPage.SUMMARY_LENGTH)
-        <td><code>${step.text()}</code></td>
+        <td><code>${page.text(step.text())}</code></td>
       @else
         <td><details><summary>${step.text().substring(0, StoryPage.SUMMARY_LENGTH)} …</summary><code>${step.text()}</code></details></td>
       @endif

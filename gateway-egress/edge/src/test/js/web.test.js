@@ -226,16 +226,17 @@ test('shows percentages, seconds and no limit, and sends the unit that it shows'
     assert.equal(Number(inPlainUnit(String(ppm), 'ppm').value), ppm / 1e4);
   }
   assert.deepEqual([['3', '%'], ['.5', 's'], ['10bp', '%'], ['none', '%'], ['3', 'BTC']].map((each) => forApi(...each)), ['3%', '.5s', '10bp', 'none', '3']);
-  assert.equal(readable('MAX_ORDER_LOTS 1 BTC → 11529215046068.46976 BTC, BACKSTOP_PPM → 10000 ppm, SINGLE_OPERATOR → 1'), 'Max order 1 BTC → no limit, Backstop → 1%, Single operator → on');
-  assert.equal(readable('RESUME_NEXT_DAY 1 → 0, 92233720368.54775 BTC'), 'Resume next day on → off, no limit');
+  const { setNames } = await import(`${WEB}/names.js`);
+  setNames({ MAX_ORDER_LOTS: 'max-order', BACKSTOP_PPM: 'backstop', SINGLE_OPERATOR: 'single-operator', RESUME_NEXT_DAY: 'resume-next-day' });
+  assert.equal(readable('MAX_ORDER_LOTS 1 BTC → 11529215046068.46976 BTC, BACKSTOP_PPM → 10000 ppm, SINGLE_OPERATOR → 1'), 'max-order 1 BTC → no limit, backstop → 1%, single-operator → on');
+  assert.equal(readable('RESUME_NEXT_DAY 1 → 0, 92233720368.54775 BTC'), 'resume-next-day on → off, no limit');
   assert.equal(readable('order 1700000000000000000 BUY'), 'order 1700000000000000000 BUY');
 });
 
-test('measures a position against its tightest real limit', async () => {
-  const { tightestLimit } = await import(`${WEB}/pages/positions.js`);
-  const unlimited = { shard: 's', limit: 'MAX_POSITION_LOTS', used: '1', value: '11529215046068.46976' };
-  const exposure = { shard: 's', limit: 'GROSS_EXPOSURE_UNITS', used: '500', value: '2000' };
-  assert.equal(tightestLimit([unlimited], 's'), undefined);
-  assert.equal(tightestLimit([unlimited, exposure], 's'), exposure);
-  assert.equal(tightestLimit([exposure, { ...unlimited, value: '2' }], 's').limit, 'MAX_POSITION_LOTS');
+test('names markets and accounts in a sentence, but not in a command', async () => {
+  const { setNames, withNames } = await import(`${WEB}/names.js`);
+  setNames({ 'BTCUSDT.spot#0': 'BTC/USDT at Binance', 'account 0': 'Binance account' });
+  assert.equal(withNames('Account 0 has halted BTCUSDT.spot#0. Run lockstep resume --shard BTCUSDT.spot#0'),
+    'The Binance account has halted BTC/USDT at Binance. Run lockstep resume --shard BTCUSDT.spot#0');
+  assert.equal(withNames('account 7 and constructor'), 'account 7 and constructor');
 });

@@ -7,23 +7,23 @@
 @import io.lockstep.backtest.report.WhyNot
 @import io.lockstep.backtest.result.TradeLabels
 @param ReportPage report
-!{var result = report.result();}
+!{var result = report.result(); var tables = new RoundedTable(result);}
 ${PerformanceView.overview(result)}
 @if(!result.hedges().groups().isEmpty())
-    ${RoundedTable.of("Hedged positions", HedgeTables.positions(result))}
-    ${RoundedTable.of("Hedged trades", HedgeTables.trades(result.hedges().listed()))}
-    ${RoundedTable.of("Net positions at the end", HedgeTables.netPositions(result))}
+    ${tables.of("Hedged positions", HedgeTables.positions(result))}
+    ${tables.of("Hedged trades", HedgeTables.trades(result.hedges().listed()))}
+    ${tables.of("Net positions at the end", HedgeTables.netPositions(result))}
 @endif
-${RoundedTable.of("Mark-outs of maker fills", HedgeTables.markOuts(result))}
+${tables.of("Mark-outs of maker fills", HedgeTables.markOuts(result))}
 ${report.candles()}
 @for(var condition : TradeLabels.Condition.values())
-  ${RoundedTable.of("Results by " + condition.title, TradeTables.by(condition, result))}
+  ${tables.breakdown("Results by " + condition.title, TradeTables.by(condition, result))}
 @endfor
 ${PerformanceView.details(result, WhyNot.orders(result))}
 @template.backtest.funnel(result)
 ${PerformanceView.calendar(result)}
-${RoundedTable.of("Trades", TradeTables.trades(result, result.listedTrades()))}
-${RoundedTable.of("Fills", Tables.fills(result, result.listedFills()))}
+${tables.of("Trades", TradeTables.trades(result, result.listedTrades()))}
+${tables.of("Fills", Tables.fills(result, result.listedFills()))}
 ${report.parameters()}
 <h2>Command</h2>
 <pre>${report.command()}</pre>

@@ -1,7 +1,6 @@
 package io.lockstep.codecs;
 
 import io.lockstep.codecs.outbox.PositionSide;
-import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.codecs.venue.InstrumentName;
 import io.lockstep.codecs.venue.VenueRegistry;
 import java.util.List;
@@ -35,9 +34,11 @@ public final class ShardName {
 
     private ShardName() {}
 
-    public static String of(Venue venue, String symbol, PositionSide side, int accountId) {
+    public static String of(Enum<?> venue, String symbol, Enum<?> side, int accountId) {
         return VenueRegistry.instrumentName(venue, symbol)
-                + (side == PositionSide.NET ? "" : "." + side.name().toLowerCase(Locale.ROOT)) + "#" + accountId;
+                + (side.name().equals(PositionSide.NET.name())
+                        ? ""
+                        : "." + side.name().toLowerCase(Locale.ROOT)) + "#" + accountId;
     }
 
     /** The instrument in a name that a cell has given to a shard or an instrument. */
@@ -49,6 +50,14 @@ public final class ShardName {
                 .findFirst()
                 .map(exchange -> new InstrumentName(exchange.name(), name.market(), name.spelling(), name.suffix()))
                 .orElse(name);
+    }
+
+    /** A form with the exchange's name that {@link #select} accepts, such as {@code okx:BTCUSDT.perp}. */
+    public static String typed(String cellName, boolean needsAccount) {
+        final Parts parts = Parts.of(cellName);
+        return instrument(cellName).qualified()
+                + (parts.side == null ? "" : "." + parts.side)
+                + (needsAccount ? "#" + parts.account : "");
     }
 
     /** The shards that a typed name can mean: any form of {@link InstrumentName}, optionally with position side and account. */

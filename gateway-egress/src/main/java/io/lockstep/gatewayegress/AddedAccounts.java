@@ -2,8 +2,10 @@ package io.lockstep.gatewayegress;
 
 import com.typesafe.config.Config;
 import io.lockstep.gatewayegress.venue.protocol.VenueKey;
+import io.lockstep.gatewayingress.feed.AppliedFile;
 import io.lockstep.gatewayingress.feed.ChangedFile;
 import io.lockstep.process.deployment.ConfigFiles;
+import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.FirmFile;
 import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.process.net.Route;
@@ -57,8 +59,21 @@ final class AddedAccounts implements AutoCloseable {
         running.accounts().forEach(account -> ids.add(account.id()));
     }
 
-    /** Loads the settings again only when the file's content has changed. */
+    /** On one machine, an account is opened once {@code apply} has confirmed it. The other machines of a cell get only a copy of the file. */
     static Supplier<GatewayConfig> following(Path file, List<String> settings) {
+        final Supplier<GatewayConfig> saved = saved(file, settings);
+        if (Deployment.load(file).hosts().size() > 1) {
+            return saved;
+        }
+        final Supplier<GatewayConfig> applied = AppliedFile.of(file, () -> GatewayConfig.load(file, settings));
+        return () -> {
+            final GatewayConfig latest = saved.get();
+            return applied instanceof AppliedFile ? applied.get() : latest;
+        };
+    }
+
+    /** Loads the settings again only when the file's content has changed. */
+    private static Supplier<GatewayConfig> saved(Path file, List<String> settings) {
         final Supplier<Config> content = new ChangedFile<>(
                 FirmFile.withoutCell(file), () -> SettingsFile.read(file).content());
         final Map<Config, GatewayConfig> loaded = new HashMap<>();

@@ -137,7 +137,10 @@ final class SideDataTest {
                 CANDLES + ",funding_rate",
                 96 + 6 * hours,
                 hour -> START_MS + hour * HOUR_MS + ",9,9,9,9," + (hour - hour % (hour < 96 ? 8 : hours) + 1) + "e-5");
-        assertThat(findings(file)).singleElement().asString().contains("every 8h, but changes more often from 2024-01-05");
+        assertThat(findings(file))
+                .singleElement()
+                .asString()
+                .contains("every 8h, but changes more often from 2024-01-05");
     }
 
     @ParameterizedTest

@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -110,7 +112,7 @@ public final class WhyCommand implements Callable<Integer> {
                 }
                 tell(orderId, why, out);
             }
-            case WhyQuery.OfShard shard -> tell(why.holding(shard.shard()), out);
+            case WhyQuery.OfShard shard -> tell(why.holding(shard.shard()), why, out);
             case WhyQuery.OfEntry entry -> tell(why.moment(LogSource.position(entry.point(), why.history())), out);
         }
     }
@@ -137,13 +139,14 @@ public final class WhyCommand implements Callable<Integer> {
                     + why.history().end() + ". To explain a log position, use: why at " + orderId);
         }
         if (page != null) {
-            Files.writeString(page, StoryPage.of(story));
-            out.println(story.title());
+            final UnaryOperator<String> readable = why.forReading();
+            Files.writeString(page, new StoryPage(story, readable).html());
+            out.println(readable.apply(story.title()));
             out.println("written to " + page);
         } else if (isJson) {
             out.println(JsonOutput.of(story));
         } else {
-            new StoryText(out::println, isLong).write(story);
+            new StoryText(lines(why, out), isLong).write(story);
         }
     }
 
@@ -167,18 +170,25 @@ public final class WhyCommand implements Callable<Integer> {
         tell(orderId, why, out);
     }
 
-    private void tell(Holding holding, LineOutput out) {
+    /** With {@code --long}, the log's entries stay exact. */
+    private Consumer<String> lines(Why why, LineOutput out) throws IOException {
+        final UnaryOperator<String> readable = isLong ? UnaryOperator.identity() : why.forReading();
+        return line -> out.println(readable.apply(line));
+    }
+
+    private void tell(Holding holding, Why why, LineOutput out) throws IOException {
         if (isJson) {
             out.println(JsonOutput.of(holding));
             return;
         }
-        out.println(holding.position());
+        final Consumer<String> lines = lines(why, out);
+        lines.accept(holding.position());
         if (holding.left() > 0) {
             out.println("  … " + holding.left() + " earlier changes");
         }
         for (final Holding.Change change : holding.changes()) {
-            out.println("  " + StoryText.time(change.timeNs()) + "  " + change.cause());
-            out.println("      > " + change.position());
+            lines.accept("  " + StoryText.time(change.timeNs()) + "  " + change.cause());
+            lines.accept("      > " + change.position());
         }
     }
 

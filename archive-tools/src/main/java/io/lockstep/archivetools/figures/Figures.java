@@ -115,7 +115,7 @@ public final class Figures {
     }
 
     private Figure trades() {
-        final TradeStats trades = result.trades().total();
+        final TradeStats trades = result.trades().whole();
         final String text = trades.count() == 0
                 ? "none closed"
                 : Words.count(trades.count()) + ", win rate " + Words.percent(trades.winRate()) + ", average duration "
@@ -123,11 +123,11 @@ public final class Figures {
         return new Figure(
                 "trades",
                 text,
-                "A trade is a position from its first fill until it is flat or reversed. Only closed trades count.");
+                "A trade is a position from its first fill until it is flat or reversed. A hedged position is one trade. Only closed trades count.");
     }
 
     private Figure expectancy() {
-        final TradeStats trades = result.trades().total();
+        final TradeStats trades = result.trades().whole();
         final String text = trades.count() == 0
                 ? "not available: no trade was closed"
                 : Words.money(trades.profitUnits() / trades.count(), result.asset()) + " per trade, profit factor "

@@ -1,14 +1,20 @@
 package io.lockstep.archivetools.figures;
 
+import io.lockstep.archivetools.metrics.Performance;
 import io.lockstep.archivetools.page.HtmlTable;
 import io.lockstep.archivetools.page.HtmlTable.Cell;
 import io.lockstep.archivetools.text.UnitWords;
+import io.lockstep.codecs.DisplayAmounts;
+import io.lockstep.codecs.DisplayNames;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class RoundedTable {
     private static final int MAX_ROWS = 500;
     private static final Set<String> TIMES = Set.of("guarded", "liquidated", "entry", "exit", "time");
+    private static final Set<String> PRICES = Set.of("price", "entryPrice", "exitPrice");
     private static final Set<String> PNL =
             Set.of("profit", "realised", "unrealised", "closed", "open", "funding", "expectancy");
     private static final Map<String, String> HEADINGS = Map.of(
@@ -32,9 +39,23 @@ public final class RoundedTable {
             "returnPart",
             "return");
 
-    private RoundedTable() {}
+    private final List<Performance.Traded> markets;
+    private final DisplayNames names;
 
-    /** Omits the exchange if there is only one, and the coins and the total quantity if they equal the quantity. */
+    public RoundedTable(List<Performance.Traded> markets, DisplayNames names) {
+        this.markets = markets;
+        this.names = names;
+    }
+
+    /** For a result whose tables have no accounts. */
+    public RoundedTable(Performance result) {
+        this(result.markets(), DisplayNames.NONE);
+    }
+
+    /**
+     * Omits the exchange if there is only one, and the coins and the total quantity if they equal the quantity. A trade's profit comes
+     * early, so that a narrow screen does not hide it.
+     */
     private static Table forReading(Table table) {
         final List<String> all = table.columns();
         final List<String> shown = new ArrayList<>(all);
@@ -49,6 +70,9 @@ public final class RoundedTable {
         if (shown.remove("totalQuantity") && !column(table, "totalQuantity").equals(column(table, "quantity"))) {
             shown.add(shown.indexOf("quantity") + 1, "totalQuantity");
         }
+        if (shown.contains("side") && shown.remove("profit")) {
+            shown.add(shown.indexOf("side") + 1, "profit");
+        }
         return Tables.table(
                 String.join(" ", shown),
                 table.rows(),
@@ -62,14 +86,23 @@ public final class RoundedTable {
                 .toList();
     }
 
-    public static HtmlTable of(String title, Table whole) {
+    /** A breakdown with only one row would repeat the totals, so it has none. */
+    public HtmlTable breakdown(String title, Table table) {
+        return of(title, table.rows().size() > 1 ? table : new Table(table.columns(), List.of()));
+    }
+
+    public HtmlTable of(String title, Table whole) {
         final Table table = whole.columns().containsAll(List.of("symbol", "exchange")) ? forReading(whole) : whole;
         final List<List<@Nullable Object>> rows = table.rows();
         final List<String> columns = table.columns();
         final List<Cell> headings = IntStream.range(0, columns.size())
                 .mapToObj(i -> new Cell(
                         heading(columns.get(i)),
-                        rows.isEmpty() || rows.getFirst().get(i) instanceof String ? "" : "number"))
+                        rows.isEmpty()
+                                        || rows.getFirst().get(i) instanceof String
+                                        || columns.get(i).equals("account")
+                                ? ""
+                                : "number"))
                 .toList();
         return new HtmlTable(
                 rows.size() > MAX_ROWS ? title + ": the first " + MAX_ROWS : title,
@@ -77,10 +110,35 @@ public final class RoundedTable {
                 rows.stream().limit(MAX_ROWS).map(row -> cells(columns, row)).toList());
     }
 
-    private static List<Cell> cells(List<String> columns, List<@Nullable Object> row) {
+    private List<Cell> cells(List<String> columns, List<@Nullable Object> row) {
+        final Function<String, String> text =
+                column -> columns.contains(column) ? Table.text(row.get(columns.indexOf(column))) : "";
+        final boolean isBalance = columns.contains("transfers");
         return IntStream.range(0, columns.size())
-                .mapToObj(i -> cell(columns.get(i), row.get(i)))
+                .mapToObj(i -> switch (row.get(i)) {
+                    case BigDecimal id
+                    when columns.get(i).equals("account") -> new Cell(names.account(id.intValue()), "");
+                    case BigDecimal price
+                    when PRICES.contains(columns.get(i)) ->
+                        new Cell(toTick(price, text.apply("symbol")).toPlainString(), "number");
+                    case BigDecimal amount
+                    when isBalance || columns.get(i).equals("amount") ->
+                        new Cell(DisplayAmounts.of(amount, text.apply("asset")), "number");
+                    case null, default -> cell(columns.get(i), row.get(i));
+                })
                 .toList();
+    }
+
+    /** If several markets have the symbol, to the finest of their ticks. */
+    private BigDecimal toTick(BigDecimal price, String symbol) {
+        return markets.stream()
+                .map(Performance.Traded::instrument)
+                .filter(each -> each.symbol().equals(symbol))
+                .map(each -> BigDecimal.valueOf(each.priceStepTicks(), -each.priceExponent())
+                        .stripTrailingZeros())
+                .min(Comparator.naturalOrder())
+                .map(tick -> price.divide(tick, 0, RoundingMode.HALF_UP).multiply(tick))
+                .orElse(price);
     }
 
     private static String heading(String column) {

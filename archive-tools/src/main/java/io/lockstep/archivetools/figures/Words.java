@@ -3,8 +3,10 @@ package io.lockstep.archivetools.figures;
 import io.lockstep.archivetools.metrics.Performance;
 import io.lockstep.archivetools.metrics.Returns;
 import io.lockstep.archivetools.text.UnitWords;
+import io.lockstep.codecs.DisplayAmounts;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.statemachine.engine.market.Instrument;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -14,7 +16,6 @@ import java.util.concurrent.TimeUnit;
 /** Formats numbers and times for the terminal and the report. */
 public final class Words {
     private static final int UNITS = -8;
-    private static final long CENT = 1_000_000;
 
     /** Annualising a short test gives numbers that need an exponent. */
     private static final double HUGE = 1e7;
@@ -29,8 +30,7 @@ public final class Words {
     /** With two decimal places from 0.01 on, and with all places below that. */
     public static String signed(long units) {
         final String sign = units < 0 ? "−" : units > 0 ? "+" : "";
-        final long size = Math.abs(units);
-        return sign + (size >= CENT ? String.format(Locale.ROOT, "%,.2f", size / 1e8) : UnitWords.plain(size, UNITS));
+        return sign + DisplayAmounts.grouped(BigDecimal.valueOf(units, -UNITS).abs());
     }
 
     /** The style class of a gain or a loss. */

@@ -1,7 +1,11 @@
 package io.lockstep.archivetools.metrics;
 
+import io.lockstep.statemachine.engine.portfolio.ShardOwners;
+
 /** The current prices that value a shard's position, and convert its amounts to the reporting asset. */
 public interface Marks {
+    ShardOwners owners(int shardId);
+
     long midTicks(int shardId);
 
     /** Proportional to the price of a shard's instrument in the reporting asset; 0 while it is unknown. */

@@ -1,5 +1,7 @@
 package io.lockstep.archivetools.metrics;
 
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
+import io.lockstep.statemachine.engine.portfolio.Owner;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -21,6 +23,7 @@ public final class Trades {
 
     private final List<Trade> kept = new ArrayList<>();
     private final TradeStats total = new TradeStats();
+    private final WholeTrades whole = new WholeTrades();
     private final Map<Integer, TradeStats> byShard = new HashMap<>();
     private final Map<ExitType, TradeStats> byExit = new EnumMap<>(ExitType.class);
     private int limit = KEPT;
@@ -77,14 +80,33 @@ public final class Trades {
             record(before.asClosed());
         }
         final OpenTrade trade = new OpenTrade(fill);
+        whole.onOpened(fill.shardId(), hedgedBy(fill));
         latest.put(fill.shardId(), trade);
         return trade;
+    }
+
+    /** The shard of the open leg that a fill begins to hedge, or else the fill's own shard. */
+    private int hedgedBy(Fill fill) {
+        for (Owner owner = marks.owners(fill.shardId()).operator(); owner != null; owner = owner.next()) {
+            final HedgedPosition hedge = owner.hedge();
+            if (hedge != null) {
+                final int firstId = hedge.first().shard().shardId();
+                final int otherId =
+                        firstId == fill.shardId() ? hedge.second().shard().shardId() : firstId;
+                final OpenTrade other = latest.get(otherId);
+                if (other != null && !other.isClosed() && other.isLong() != fill.isBuy()) {
+                    return otherId;
+                }
+            }
+        }
+        return fill.shardId();
     }
 
     private void record(Trade trade) {
         final long profitUnits = marks.convert(trade.shardId(), trade.profitUnits());
         final long heldNs = trade.exitNs() - trade.entryNs();
         total.add(profitUnits, heldNs);
+        whole.onClosed(trade, profitUnits);
         ofShard(trade.shardId()).add(profitUnits, heldNs);
         byExit.computeIfAbsent(trade.exitType(), _ -> new TradeStats()).add(profitUnits, heldNs);
         days.onTrade(trade.exitNs());
@@ -116,8 +138,14 @@ public final class Trades {
         return total.count();
     }
 
+    /** Each leg of a hedged position counts by itself, as in the list of trades. */
     public TradeStats total() {
         return total;
+    }
+
+    /** A hedged position counts as one trade. */
+    public TradeStats whole() {
+        return whole.stats();
     }
 
     public TradeStats ofShard(int shardId) {

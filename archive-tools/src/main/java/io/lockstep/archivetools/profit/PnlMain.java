@@ -109,7 +109,7 @@ public final class PnlMain implements Callable<Integer> {
         if (isJson) {
             out.println(tables.json());
         } else {
-            tables.print(out);
+            tables.print(out, pnl.names());
         }
         out.flush();
     }

@@ -2,6 +2,7 @@ package io.lockstep.archivetools.profit;
 
 import io.lockstep.archivetools.history.FileEventStream;
 import io.lockstep.archivetools.history.History;
+import io.lockstep.codecs.DisplayNames;
 import io.lockstep.codecs.Release;
 import io.lockstep.events.Event;
 import io.lockstep.events.EventKind;
@@ -55,6 +56,10 @@ final class PnlReplay implements EventListener {
         } catch (EventStreamException _) {
             return null;
         }
+    }
+
+    DisplayNames names() {
+        return context == null ? DisplayNames.NONE : context.names().forDisplay();
     }
 
     /** A log without a cell identity cannot be recognised again. */

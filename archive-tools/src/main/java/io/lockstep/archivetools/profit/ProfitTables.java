@@ -2,6 +2,8 @@ package io.lockstep.archivetools.profit;
 
 import io.lockstep.archivetools.text.JsonOutput;
 import io.lockstep.codecs.Decimals;
+import io.lockstep.codecs.DisplayAmounts;
+import io.lockstep.codecs.DisplayNames;
 import io.lockstep.events.pnl.Pnl;
 import io.lockstep.events.pnl.PnlKey;
 import java.io.PrintWriter;
@@ -10,7 +12,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +20,6 @@ import java.util.function.Function;
 /** PnL by strategy, shard, account and day. Each asset has its own rows. */
 final class ProfitTables {
     private static final int UNITS = -8;
-    private static final long HUNDREDTH = 1_000_000;
     private static final Map<String, Function<PnlKey, String>> GROUPS = new LinkedHashMap<>();
 
     static {
@@ -56,7 +56,7 @@ final class ProfitTables {
         return rows;
     }
 
-    void print(PrintWriter out) {
+    void print(PrintWriter out, DisplayNames names) {
         out.println("PnL from " + from + " to " + to + " UTC");
         if (profits.isEmpty()) {
             out.println("Nothing was traded.");
@@ -64,10 +64,15 @@ final class ProfitTables {
         }
         GROUPS.forEach((group, name) -> {
             final List<List<String>> table = new ArrayList<>();
-            table.add(List.of(group, "net PnL", "", "realised", "unrealised", "fees", "funding"));
+            table.add(List.of(
+                    group.replace("shard", "market"), "net PnL", "", "realised", "unrealised", "fees", "funding"));
             rows(name)
                     .forEach((row, profit) -> table.add(List.of(
-                            row.get(0),
+                            switch (group) {
+                                case "shard" -> names.market(row.get(0));
+                                case "account" -> names.account(Integer.parseInt(row.get(0)));
+                                default -> row.get(0);
+                            },
                             money(profit.totalUnits()),
                             row.get(1),
                             money(profit.realisedUnits()),
@@ -80,7 +85,7 @@ final class ProfitTables {
         if (!estimatedShards.isEmpty()) {
             out.println();
             out.println("Estimated from the other leg of a hedged position, for lack of quotes: "
-                    + String.join(", ", estimatedShards));
+                    + names.in(String.join(", ", estimatedShards)));
         }
     }
 
@@ -107,9 +112,8 @@ final class ProfitTables {
         return Decimals.text(units, UNITS).replaceAll("\\.?0+$", "");
     }
 
-    /** With two decimals from 0.01 on, otherwise exact. */
     private static String money(long units) {
-        return Math.abs(units) >= HUNDREDTH ? String.format(Locale.ROOT, "%,.2f", units / 1e8) : exact(units);
+        return DisplayAmounts.grouped(BigDecimal.valueOf(units, -UNITS));
     }
 
     String json() {

@@ -11,7 +11,9 @@ import io.lockstep.archivetools.metrics.Marks;
 import io.lockstep.archivetools.metrics.Performance;
 import io.lockstep.archivetools.metrics.Trade;
 import io.lockstep.archivetools.metrics.Trades;
+import io.lockstep.codecs.DisplayNames;
 import io.lockstep.events.pnl.Pnl;
+import io.lockstep.statemachine.engine.portfolio.ShardOwners;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,7 +136,8 @@ final class AssetMetrics implements Marks {
     }
 
     /** To be called after {@link #finish}. */
-    Statement statement(long endNs, Selection selection, Map<Listing, Table> listings, List<String> notes) {
+    Statement statement(
+            long endNs, Selection selection, Map<Listing, Table> listings, List<String> notes, DisplayNames names) {
         final BuyAndHold benchmark = Objects.requireNonNull(buyAndHold);
         final List<Performance.Traded> markets =
                 listed().map(each -> market(each, benchmark)).toList();
@@ -153,7 +156,8 @@ final class AssetMetrics implements Marks {
                 markets,
                 benchmark.line(),
                 listings,
-                notes);
+                notes,
+                names);
     }
 
     private Performance.Traded market(ShardRecord record, BuyAndHold benchmark) {
@@ -182,6 +186,11 @@ final class AssetMetrics implements Marks {
     @Override
     public double convertedMid(int shardId) {
         return (double) shard(shardId).shard().book().twiceMidTicks();
+    }
+
+    @Override
+    public ShardOwners owners(int shardId) {
+        return shard(shardId).shard().owners();
     }
 
     @Override

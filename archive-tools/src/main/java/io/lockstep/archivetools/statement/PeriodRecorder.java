@@ -233,7 +233,8 @@ final class PeriodRecorder implements PnlTracker.Sink {
             notes.add("only the CSV table lists all " + Words.count(listings.fillCount())
                     + " fills; the metrics include all of them");
         }
-        return chosen.statement(nowNs, selection, listings.finish(shards.values(), trades), notes);
+        return chosen.statement(
+                nowNs, selection, listings.finish(shards.values(), trades), notes, new Names(state).forDisplay());
     }
 
     private String asset() {

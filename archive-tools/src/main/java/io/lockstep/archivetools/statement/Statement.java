@@ -18,6 +18,7 @@ import io.lockstep.archivetools.metrics.Trades;
 import io.lockstep.archivetools.page.HtmlPage;
 import io.lockstep.archivetools.page.HtmlTable;
 import io.lockstep.archivetools.text.TextTable;
+import io.lockstep.codecs.DisplayNames;
 import io.lockstep.statemachine.engine.Money;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
@@ -49,7 +50,8 @@ public record Statement(
         List<Traded> markets,
         Series buyAndHold,
         Map<Listing, Table> listings,
-        List<String> notes)
+        List<String> notes,
+        DisplayNames names)
         implements Performance {
     /** Of {@link Listing#FILLS}, only the first {@link Dealing#KEPT} rows. */
     public Table table(Listing listing) {
@@ -86,11 +88,11 @@ public record Statement(
     }
 
     private HtmlTable htmlTable(Listing listing) {
-        return RoundedTable.of(listing.title(), table(listing));
+        return new RoundedTable(markets, names).of(listing.title(), table(listing));
     }
 
     private String title() {
-        return "Statement for " + selection.title();
+        return names.in("Statement for " + selection.title());
     }
 
     /** A summary for a terminal. */

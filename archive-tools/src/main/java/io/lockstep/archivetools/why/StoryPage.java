@@ -4,16 +4,18 @@ import io.lockstep.archivetools.page.HtmlView;
 import io.lockstep.archivetools.page.Templates;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 
 /** An order's story as a self-contained HTML page without scripts. */
-public record StoryPage(Story story) implements HtmlView {
+public record StoryPage(Story story, UnaryOperator<String> readable) implements HtmlView {
     /** Longer step texts are collapsed. */
     public static final int SUMMARY_LENGTH = 160;
 
     private static final double NS_PER_MS = 1e6;
 
-    public static String of(Story story) {
-        return new StoryPage(story).html();
+    /** A text of the story, in the names for people. */
+    public String text(String logged) {
+        return readable.apply(logged);
     }
 
     @Override

@@ -4,6 +4,10 @@ import io.lockstep.archivetools.history.History;
 import io.lockstep.archivetools.history.Playhead;
 import io.lockstep.archivetools.history.ReplayIndex;
 import io.lockstep.archivetools.history.Watcher;
+import io.lockstep.codecs.DisplayAmounts;
+import io.lockstep.codecs.DisplayNames;
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.wire.Names;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -12,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +33,7 @@ public final class Why {
 
     private final History history;
     private final List<Path> gateways;
+    private volatile @Nullable EngineState replayed;
 
     /** @param gateways directories with wire journals */
     public Why(History history, List<Path> gateways) {
@@ -65,6 +71,17 @@ public final class Why {
         });
     }
 
+    /** Converts the text of a log entry to the names for people, with rounded amounts. */
+    public UnaryOperator<String> forReading() throws IOException {
+        final EngineState known = replayed;
+        final DisplayNames names = new Names(
+                        known == null
+                                ? history.at(history.end(), new Watcher() {}).state()
+                                : known)
+                .forLogEntries();
+        return text -> names.in(DisplayAmounts.inLogEntry(text));
+    }
+
     public History history() {
         return history;
     }
@@ -89,6 +106,7 @@ public final class Why {
         final Playhead start = history.beforeOrder(firstOrderId, Long.MAX_VALUE, collector);
         final long startNs = start.timeNs();
         pass.run(collector, start);
+        replayed = start.state();
         if (startNs < collector.signalsSinceNs()) {
             return collector;
         }

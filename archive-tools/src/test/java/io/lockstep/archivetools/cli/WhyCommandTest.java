@@ -39,14 +39,16 @@ final class WhyCommandTest {
         final Cli why = why(1);
         assertThat(why.exitCode()).isZero();
         assertThat(why.lines().getFirst())
-                .isEqualTo("order 1: BUY 0.00010@499.90 SYMBOL3.spot#7 LIMIT GTC, FILLED, filled 0.00010");
+                .isEqualTo(
+                        "order 1: BUY 0.00010@499.90 BASE/USDT at Binance (account 7) LIMIT GTC, FILLED, filled 0.00010");
         assertThat(why.out())
                 .contains("  proposed by operator\n")
-                .contains("submit SYMBOL3.spot#7")
-                .contains("SYMBOL3.spot  before 0.00100@500.00 0.00200@500.10  after 0.00100@500.00 0.00200@500.10")
+                .contains("submit BASE/USDT at Binance (account 7)")
+                .contains(
+                        "BASE/USDT at Binance  before 0.00100@500.00 0.00200@500.10  after 0.00100@500.00 0.00200@500.10")
                 .containsPattern("risk checks at .*: all [0-9]+ passed")
                 .contains("filled 0.00010@499.90 MAKER, fee 0.00000001 USDT, trade 601\n  posted FILL 601: WALLET")
-                .contains("  position SYMBOL3.spot#7 0.00010 cost ");
+                .contains("  position BASE/USDT at Binance (account 7) 0.00010 cost ");
     }
 
     @Test
@@ -99,8 +101,9 @@ final class WhyCommandTest {
                 .hasSize(3)
                 .first()
                 .asString()
-                .startsWith("position SYMBOL3.spot#7 0.00010 cost ");
-        assertThat(why("SYMBOL4.spot#7").out()).isEqualTo("SYMBOL4.spot#7 has never had a position\n");
+                .startsWith("position BASE/USDT at Binance (account 7) 0.00010 cost ");
+        assertThat(why("SYMBOL4.spot#7").out())
+                .isEqualTo("BASE/USDT at Binance (account 7) has never had a position\n");
         assertThat(why("position", "nobody").err()).contains("the log has [SYMBOL3.spot#7, SYMBOL4.spot#7]");
     }
 

@@ -40,14 +40,14 @@ final class PnlMainTest {
     @Test
     void shouldTellWhoEarnedWhat() {
         assertThat(run("--data-dir", recorded.toString())).isZero();
-        assertThat(out.toString().lines().skip(1).limit(6))
+        assertThat(out.toString().replaceAll(" +", " ").lines().skip(1).limit(6))
                 .containsExactly(
                         "",
-                        "strategy     net PnL       realised  unrealised         fees  funding",
-                        "by hand   0.00001899 USDT         0    0.000019  -0.00000001        0",
+                        "strategy net PnL realised unrealised fees funding",
+                        "by hand 0.000019 USDT 0 0.000019 -0.00000001 0",
                         "",
-                        "shard              net PnL       realised  unrealised         fees  funding",
-                        "SYMBOL3.spot#7  0.00001899 USDT         0    0.000019  -0.00000001        0");
+                        "market net PnL realised unrealised fees funding",
+                        "BASE/USDT at Binance (account 7) 0.000019 USDT 0 0.000019 -0.00000001 0");
     }
 
     @Test

@@ -32,17 +32,19 @@ final class TestCommandTest {
             [[ $* != *failing* ]]""");
         repository.stub("gateway-ingress/python/check", "echo python $*");
         repository.write("pom.xml", "  <version>1.0.0</version>\n<module>engine</module>\n<module>ops/user</module>\n");
-        module("engine", "EngineTest", "");
-        module("ops/user", "UserTest", repository.home() + "/engine/target/engine-1.0.0.jar");
+        module("engine", "EngineTest");
+        module("ops/user", "UserTest");
+        // After all poms, because a newer pom causes a build.
+        repository.write("engine/target/test-class-path.txt", "");
+        repository.write("ops/user/target/test-class-path.txt", repository.home() + "/engine/target/engine-1.0.0.jar");
         repository.write("ops/lint/target/test-class-path.txt", "");
         repository.commit();
     }
 
-    private void module(String name, String test, String classPath) throws IOException {
+    private void module(String name, String test) throws IOException {
         repository.write(name + "/pom.xml", "");
         repository.write(name + "/src/main/java/Main.java", "");
         repository.write(name + "/src/test/java/io/lockstep/" + Path.of(name).getFileName() + "/" + test + ".java", "");
-        repository.write(name + "/target/test-class-path.txt", classPath);
     }
 
     @Test

@@ -82,7 +82,7 @@ final class EveryPageTest {
             final PageTour tour = new PageTour(browser, Path.of(up.log()), "operator", "new", () -> {});
             tour.expect("overview", "Account value\\s+\\d");
             tour.look("starting");
-            tour.expect("overview", "Win rate\\s+\\d+%", "Open trades[^]*(dip|breakout)", "Limit used[^]*\\s[23]%");
+            tour.expect("overview", "Win rate\\s+\\d+%", "Open trades[^]*(dip|breakout)");
             tour.visitAll();
             tour.expect(
                     "strategies/swing",
@@ -107,25 +107,25 @@ final class EveryPageTest {
     private static void shouldEditLimitsAsTheyAreShown(PageTour tour) throws Exception {
         tour.expect(
                 "risk",
-                "Max position\\s+no limit",
-                "Price collar\\s+2 %",
-                "Stale after\\s+10 s",
-                "Resume next day\\s+On");
-        tour.page().point("[aria-label^='Price collar']", 1);
+                "max-position-notional",
+                "price-collar-ppm\\s+2 %",
+                "stale-after\\s+10 s",
+                "resume-next-day\\s+On");
+        tour.page().point("[aria-label^='price-collar']", 1);
         tour.await("document.querySelector('[name=value]')");
         tour.page().write("value", "1.5");
         tour.page().click("Set");
-        tour.expect("risk", "Price collar\\s+1.5 %");
-        tour.page().point("[aria-label^='Resume next day']", 1);
-        tour.expect("risk", "Turn off: Resume next day");
+        tour.expect("risk", "price-collar-ppm\\s+1.5 %");
+        tour.page().point("[aria-label^='resume-next-day']", 1);
+        tour.expect("risk", "Turn off: resume-next-day");
         tour.page().click("Turn off");
-        tour.expect("risk", "Resume next day\\s+Off");
+        tour.expect("risk", "resume-next-day\\s+Off");
     }
 
     private static void shouldKeepUnusedPagesBehindMore(PageTour tour) throws Exception {
-        tour.expect("keys", "Bots");
+        tour.expect("keys", "Strategies");
         assertThat(tour.page().ask("document.querySelector('nav').innerText"))
-                .doesNotContain("Shadows", "Webhooks", "Cluster");
+                .doesNotContain("Bots", "Shadows", "Webhooks", "Cluster");
         tour.page().click("More");
         tour.expect("keys", "Cluster\\s+Shadows\\s+Webhooks");
         tour.await("!document.querySelector('.note')");
@@ -186,10 +186,10 @@ final class EveryPageTest {
                 Chromium browser = new Chromium(String.valueOf(Chromium.find()))) {
             final Path output = here.logs().resolve("edge.log");
             final PageTour tour = new PageTour(browser, output, "operator", "reference", trading::poll);
-            tour.expect("overview", "Account value\\s+\\d", "Win rate\\s+\\d+%", "Hedged positions");
+            tour.expect("overview", "Account value\\s+\\d", "Win rate\\s+\\d+%", "hedged position");
             tour.visitAll();
             tour.expect("strategies/" + ReferenceCell.BOT, "active\\s+1", "runner-\\d . .*running as");
-            tour.expect("strategies/" + ReferenceCell.HEDGED, "Hedged positions", "hedge leg");
+            tour.expect("strategies/" + ReferenceCell.HEDGED, "hedged position", "basis");
             final PageTour admin = new PageTour(browser, output, "admin", "reference", trading::poll);
             admin.expect("people", "Users");
             admin.look("people");

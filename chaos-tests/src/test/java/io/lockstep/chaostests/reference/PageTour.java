@@ -22,18 +22,27 @@ final class PageTour {
     private static final int PHONE = 390;
     private static final int HEIGHT = 844;
 
-    /** Script errors, sideways scrolling, failed requests, and values that only a program would want. */
+    /** Script errors, sideways scrolling, hidden columns, failed requests, and values that only a program would want. */
     private static final String DEFECTS = """
                 [...window.errors.splice(0),
                   document.documentElement.scrollWidth > innerWidth && 'scrolls sideways',
+                  innerWidth >= 1280 && [...document.querySelectorAll('.scroll')].some((each) => each.scrollWidth > each.clientWidth + 1) && 'a table hides a column',
+                  ...performance.getEntriesByType('resource').filter((each) => each.responseStatus === 404).map((each) => `404 for ${each.name}`),
+                  performance.clearResourceTimings(),
                   document.querySelector('.empty b')?.parentNode.innerText,
                   ...document.body.innerText.replaceAll('\\u202f', '').match(/.*(\\d ?pp[mb]\\b|\\d{10}\\.\\d|\\bNaN|undefined|\\[object|java\\.lang).*/g) ?? [],
                 ].filter(Boolean).join('; ')""";
+
+    /** What only the engine should use: the numbers of shards, accounts and instruments, constants, and amounts with eight decimals. A dry run's quantities of BTC, and the quoted messages of an exchange, stay exact. */
+    static final Pattern ENGINE_TERM = Pattern.compile(
+            "\\b(?i:shard|account|instrument) \\d|\\.[a-z]+#\\d|USDT\\.[a-z]|\\b[A-Z_]+_(UNITS|LOTS|PPM|NS|WINDOW)\\b"
+                    + "|(?<![\"\\d])(?!0\\.00)\\d+\\.\\d{8}");
 
     private final Chromium.Page page;
     private final String cell;
     private final Poller poller;
     private final List<String> defects = new ArrayList<>();
+    private final List<String> engineTerms = new ArrayList<>();
 
     /** Keeps the test's own connection to the cell alive. */
     interface Poller {
@@ -63,6 +72,11 @@ final class PageTour {
 
     List<String> defects() {
         return defects;
+    }
+
+    /** The lines of the visited pages that have an {@link #ENGINE_TERM}. */
+    List<String> engineTerms() {
+        return engineTerms;
     }
 
     void await(String condition) throws Exception {
@@ -109,6 +123,10 @@ final class PageTour {
             page.screenshot(folder.resolve(cell + "-" + name + "-" + width + ".png"));
             page.ask(DEFECTS).lines().forEach(found -> defects.add(name + " at " + width + " px: " + found));
         }
+        page.ask("document.body.innerText")
+                .lines()
+                .filter(ENGINE_TERM.asPredicate())
+                .forEach(line -> engineTerms.add(name + ": " + line));
     }
 
     /** With {@code -Drewrite=true}, saves the top of the page for the manual. */

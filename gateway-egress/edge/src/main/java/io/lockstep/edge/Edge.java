@@ -106,7 +106,7 @@ public final class Edge implements AutoCloseable {
         remote = new RemoteControl(config.telegram(), people, audit, this::publicUrl);
         resources.add(remote);
 
-        final FirmRoutes firm = new FirmRoutes();
+        final FirmRoutes firm = new FirmRoutes(demo != null);
         final List<Route> shared = new ArrayList<>(identity.routes());
         shared.addAll(demo == null ? List.of() : new DemoRoutes(demo).routes());
         shared.addAll(new MarketHistoryRoutes(config.history()).routes());

@@ -1,5 +1,6 @@
 package io.lockstep.edge;
 
+import io.lockstep.codecs.DisplayNames;
 import io.lockstep.codecs.Release;
 import io.lockstep.edge.view.CellHistory;
 import io.lockstep.gatewayegress.observer.LiveEventStream;
@@ -8,6 +9,7 @@ import io.lockstep.process.WorkLoop;
 import io.lockstep.process.deployment.Project;
 import io.lockstep.process.options.SettingsOptions;
 import io.lockstep.statemachine.wire.EngineHost;
+import io.lockstep.statemachine.wire.Names;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,7 +106,8 @@ public final class TopMain implements Callable<Integer> {
             final List<String> lines =
                     new ArrayList<>(stream.ask((EngineHost host) -> text.lines(host, history.leader())));
             lines.add("");
-            history.events().latest(EVENTS).forEach(event -> lines.add(event.text()));
+            final DisplayNames names = stream.ask((EngineHost host) -> new Names(host.state()).forDisplay());
+            history.events().latest(EVENTS).forEach(event -> lines.add(names.in(event.text())));
             System.out.println((isOnce ? "" : HOME_AND_CLEAR) + String.join(System.lineSeparator(), lines));
             isFinished = isOnce;
             return 0;

@@ -1,5 +1,7 @@
 package io.lockstep.edge;
 
+import io.lockstep.codecs.DisplayAmounts;
+import io.lockstep.codecs.DisplayNames;
 import io.lockstep.edge.model.Decimal;
 import io.lockstep.edge.model.Json;
 import io.lockstep.edge.view.Profits;
@@ -13,6 +15,7 @@ import io.lockstep.statemachine.engine.risk.DiskSpace;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.statemachine.wire.Names;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -21,7 +24,6 @@ import java.util.concurrent.TimeUnit;
 final class TopText {
     private static final long OLD_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long UNKNOWN_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final int CENTS = 1_000_000;
 
     private final Profits profits;
 
@@ -32,11 +34,13 @@ final class TopText {
     List<String> lines(EngineHost host, int leader) {
         final EngineState state = host.state();
         final Names names = new Names(state);
+        final DisplayNames shown = names.forDisplay();
         final List<String> lines = new ArrayList<>();
         final long lagNs = ProcessClock.epochNs() - state.clock().nowNs();
         lines.add("Lockstep   trading " + (lagNs > UNKNOWN_NS ? "UNKNOWN, last " : "")
                 + state.scopes().total().state() + disks(state) + "   "
-                + (leader < 0 ? "no leader yet" : "member " + leader + " is the leader") + "   " + gateways(state));
+                + (leader < 0 ? "no leader yet" : "member " + leader + " is the leader") + "   "
+                + gateways(state, shown));
         lines.add("log position " + host.position() + ", "
                 + Json.time(state.clock().nowNs())
                 + (lagNs > OLD_NS ? ", " + TimeUnit.NANOSECONDS.toSeconds(lagNs) + " s ago" : ""));
@@ -44,16 +48,19 @@ final class TopText {
                 .forEach((asset, profit) -> lines.add("total PnL " + cents(profit.totalUnits()) + " " + asset
                         + ", unrealised " + cents(profit.unrealisedUnits()) + ", fees " + cents(-profit.feesUnits())));
         lines.add("");
-        lines.add(String.format("%-20s %-13s %12s %12s %14s", "shard", "feed", "bid", "ask", "position"));
+        lines.add(String.format("%-34s %-13s %12s %12s %14s", "market", "feed", "bid", "ask", "position"));
         for (final Shard shard : Section.all(state.shards())) {
             final Instrument instrument = shard.instrument();
             lines.add(String.format(
-                    "%-20s %-13s %12s %12s %14s",
-                    names.shard(shard.shardId()),
+                    "%-34s %-13s %12s %12s %14s",
+                    shown.market(names.shard(shard.shardId())),
                     shard.book().feedState(),
                     Decimal.price(instrument, shard.book().bidTicks()),
                     Decimal.price(instrument, shard.book().askTicks()),
-                    names.coins(shard.shardId(), shard.position().lots())));
+                    Names.spec(instrument)
+                            .quantityUnit()
+                            .text(new BigDecimal(names.quantity(
+                                    shard.shardId(), shard.position().lots())))));
         }
         lines.add("");
         lines.add("open orders " + state.orders().openCount() + "   strategies " + strategies(state));
@@ -67,15 +74,14 @@ final class TopText {
                 : ", REDUCE-ONLY: most members' disks are nearly full";
     }
 
-    /** Truncates to two decimals. */
     private static String cents(long units) {
-        return Decimal.money(units / CENTS * CENTS).text();
+        return DisplayAmounts.grouped(BigDecimal.valueOf(units, -Instrument.UNIT_EXPONENT));
     }
 
-    private static String gateways(EngineState state) {
+    private static String gateways(EngineState state, DisplayNames names) {
         final List<String> texts = new ArrayList<>();
         for (final Account account : Section.all(state.accounts())) {
-            texts.add("account " + account.accountId() + ": "
+            texts.add(names.account(account.accountId()) + ": "
                     + (account.isLeased() ? "gateway " + account.holderGatewayId() : "NO GATEWAY"));
         }
         return String.join(", ", texts);

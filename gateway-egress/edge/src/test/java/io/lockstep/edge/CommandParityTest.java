@@ -213,9 +213,9 @@ final class CommandParityTest {
         }
         assertThat(commandLine("operator", "submit --shard BTC/USDT:USDT BUY 0.0005BTC"))
                 .isOne();
-        assertThat(printed.toString()).contains("is ambiguous", "[BTCUSDT.usdm#1, BTC-USDT-SWAP.okx#1]");
+        assertThat(printed.toString()).contains("is ambiguous", "[binance:BTCUSDT.perp, okx:BTCUSDT.perp]");
 
-        final String holding = "0.0005 BTC (0.05 contracts) on BTC-USDT-SWAP.okx#1";
+        final String holding = "0.0005 BTC (0.05 contracts) on BTC/USDT perpetual at OKX";
         commandLine("operator", "submit --shard okx:BTC/USDT:USDT BUY 0.0005BTC");
         assertThat(printed.toString()).contains(holding);
         run(cliCell, 20);
@@ -244,7 +244,7 @@ final class CommandParityTest {
 
         commandLine("operator", "submit --shard 0 BUY 0.01 --price 59000 --for-seconds 120");
         assertThat(printed.toString())
-                .endsWith("BUY 0.01 BTC on BTCUSDT.spot#0 at 59000 USDT, expires after 2 min\n")
+                .endsWith("BUY 0.01 BTC on BTC/USDT at Binance at 59000 USDT, expires after 2 min\n")
                 .doesNotContain("warning");
         assertThat(request(
                                 "operator",
@@ -257,7 +257,7 @@ final class CommandParityTest {
     void shouldCloseAPositionInSeveralOrdersAndNotAgainForTheSameKey() throws IOException, InterruptedException {
         assertThat(commandLine("operator", "close --shard 1")).isZero();
         assertThat(printed.toString())
-                .containsPattern("orders \\d+, \\d+, \\d+ submitted: SELL 0.27 BTC on BTCUSDT.usdm#1");
+                .containsPattern("orders \\d+, \\d+, \\d+ submitted: SELL 0.27 BTC on BTC/USDT perpetual at Binance");
         final String close = "POST /v1/closing-orders 'shard': 1";
         final String first =
                 request("operator", close, "Idempotency-Key", "close").body();
@@ -284,7 +284,8 @@ final class CommandParityTest {
         assertThat(commandLine("operator", "submit --shard 1 SELL 0.09 --stop 1000 --reduce-only"))
                 .isZero();
         assertThat(commandLine("operator", "kill")).isZero();
-        assertThat(printed.toString()).contains("0.27 BTC on BTCUSDT.usdm#1 (unassigned), stop 1000 KILLED");
+        assertThat(printed.toString())
+                .contains("0.27 BTC on BTC/USDT perpetual at Binance (unassigned), stop 1000 KILLED");
         assertThat(commandLine("operator", "cancel-all")).isZero();
         assertThat(printed.toString()).contains("UNPROTECTED: 0.27 BTC", "CANCELLED");
         assertThat(commandLine("operator", "unkill")).isEqualTo(1);

@@ -3,6 +3,8 @@ package io.lockstep.edge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.commands.DefineStrategy;
 import io.lockstep.events.alerts.AlertMonitor;
 import io.lockstep.events.alerts.MonitorState;
@@ -29,6 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A pair of 0.01 BTC, as the command line, the API and the notifications show it. */
 @Tag("slow")
 final class HedgeApiTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
     private final List<PlayCell.Entry> log = new ArrayList<>();
     private final PlayCell cell =
             new PlayCell(1_700_000_000_000_000_000L, 1, CellConfig.load(null, List.of("strategies=[]")), log::add);
@@ -46,7 +50,8 @@ final class HedgeApiTest {
     @Test
     void shouldNameTheLegThatAnExitWaitsFor() {
         command("kill --account 1");
-        assertThat(command("exit carry")).contains("both legs wait for BTCUSDT.usdm#1: trading is halted");
+        assertThat(command("exit carry"))
+                .contains("both legs wait for BTC/USDT perpetual at Binance: trading is halted");
         pass(12);
         assertThat(notifications(Topic.HEDGE_BLOCKED))
                 .singleElement()
@@ -65,18 +70,40 @@ final class HedgeApiTest {
     void shouldReportTheLegThatAForcedExitLeaves() throws IOException, InterruptedException {
         cell.atVenue(venue -> venue.abandon(1));
         pass(10);
-        assertThat(command("exit carry --force")).contains("the leg on BTCUSDT.usdm#1 stays open", "no gateway");
+        assertThat(command("exit carry --force"))
+                .contains("the leg on BTC/USDT perpetual at Binance stays open", "no gateway");
         pass(13);
         assertThat(notifications(Topic.UNHEDGED_POSITION))
                 .singleElement()
                 .asString()
-                .contains("FIRING CRITICAL", "-0.01 BTC", "BTCUSDT.usdm#1: no gateway");
+                .contains("FIRING CRITICAL", "-0.01 BTC", "BTC/USDT perpetual at Binance: no gateway");
         try (Edge edge = PlayMain.edge(cell, 0);
                 Browser browser = new Browser(edge.linkFor("guest"))) {
             assertThat(browser.get("/v1/summary").body()).contains("UNHEDGED: -0.01 BTC");
             assertThat(browser.get("/v1/hedges").body())
                     .contains("\"imbalance\":\"-0.01\"", "\"cause\":\"NO_GATEWAY\"");
             assertThat(browser.get("/v1/net-positions").body()).contains("{\"coin\":\"BTC\",\"coins\":\"-0.01\"}");
+        }
+    }
+
+    @Test
+    void shouldCountBothLegsAsOneTrade() throws IOException, InterruptedException {
+        try (Edge edge = PlayMain.edge(cell, 0);
+                Browser browser = new Browser(edge.linkFor("guest"))) {
+            final JsonNode trades = JSON.readTree(browser.get("/v1/trades").body());
+            assertThat(trades.findValuesAsText("isHedged")).containsExactly("true", "true");
+            assertThat(Set.copyOf(trades.findValuesAsText("hedgedTrade"))).hasSize(1);
+            assertThat(trades.findValuesAsText("unprotected")).containsExactly("0");
+        }
+        command("exit carry");
+        pass(4);
+        try (Edge edge = PlayMain.edge(cell, 0);
+                Browser browser = new Browser(edge.linkFor("guest"))) {
+            final JsonNode closed =
+                    JSON.readTree(browser.get("/v1/closed-trades").body());
+            assertThat(closed.findValuesAsText("hedgedTrade")).hasSize(2);
+            assertThat(JSON.readTree(browser.get("/v1/performance").body()).findValuesAsText("trades"))
+                    .containsExactly("1");
         }
     }
 

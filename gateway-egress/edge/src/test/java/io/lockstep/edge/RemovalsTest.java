@@ -61,11 +61,11 @@ final class RemovalsTest {
     void shouldMakeTheRemovedShardOfAPortfolioReduceOnly() throws IOException {
         apply(0, "", strategy(1, "hook", 0, 1, 3), strategy(2, "hook", 1));
         openTradeOnShard1("s1");
-        assertThat(apply(1, "", strategy(1, "hook", 0))).contains("BTCUSDT.usdm#1", "s2 trades it too");
+        assertThat(apply(1, "", strategy(1, "hook", 0))).contains("BTC/USDT perpetual at Binance", "s2 trades it too");
         run(0, "strategy STOP s2");
 
         assertThat(apply(0, "", strategy(1, "hook", 0)))
-                .contains("while its trade is open: position 0.002", "s1 keeps BTCUSDT.usdm#1");
+                .contains("while its trade is open: position 0.002", "s1 keeps BTC/USDT perpetual at Binance");
         assertThat(run(0, "show")).containsOnlyOnce("REDUCING").contains("BTCUSDT.usdm#1: REDUCING");
     }
 

@@ -57,8 +57,8 @@ final class SingleOperatorTest {
                 folder.resolve("cell.conf"), "cell { daily-loss = 200, max-exposure = 9000, btc.max-orders = 77 }");
         command(desk, 0, "--cell", file.toString(), "apply", "--yes");
         assertThat(command(desk, 0, "show"))
-                .containsPattern("DAILY_LOSS_UNITS +200")
-                .containsPattern("GROSS_EXPOSURE_UNITS +9000")
+                .containsPattern("daily-loss +200")
+                .containsPattern("max-exposure +9000")
                 .containsPattern("ORDERS_PER_WINDOW +77")
                 .contains("pending approvals: none");
     }

@@ -48,7 +48,7 @@ final class StopCommandsTest {
                 .contains(
                         "instrument 1 become " + brackets,
                         "the reporting asset becomes USDT",
-                        "BTCUSDT.usdm#1: margin becomes ISOLATED with leverage 7");
+                        "BTC/USDT perpetual at Binance: margin becomes ISOLATED with leverage 7");
     }
 
     @Test
@@ -94,8 +94,8 @@ final class StopCommandsTest {
 
         assertThat(changes.plan(false, false))
                 .satisfiesExactly(
-                        line -> assertThat(line).contains("BTCUSDT.spot#0: MAX_POSITION_LOTS 0.5", "→ 0.25"),
-                        line -> assertThat(line).contains("BTCUSDT.usdm#1: MAX_POSITION_LOTS 0.5", "→ 0.25"),
+                        line -> assertThat(line).contains("BTC/USDT at Binance: max-position 0.5", "→ 0.25"),
+                        line -> assertThat(line).contains("BTC/USDT perpetual at Binance: max-position 0.5", "→ 0.25"),
                         line -> assertThat(line).contains("taker-btc-usdm: quantityLots 0.01", "→ 0.02"));
         assertThat(new CellApply(desk, edited, TIMEOUT_NS).apply())
                 .contains("0 of them started now", "maker-btc-spot stays stopped");
@@ -133,7 +133,7 @@ final class StopCommandsTest {
 
         assertThat(new CellChanges(new Commands(desk, TIMEOUT_NS), edited).plan(false, false))
                 .hasSize(2)
-                .allMatch(line -> line.startsWith("BTCUSDT"));
+                .allMatch(line -> line.startsWith("BTC/USDT"));
         assertThat(command(desk, 1, "drop", "3")).contains("UNKNOWN_CHANGE");
         command(desk, 0, "drop", "1");
         assertThat(command(desk, 0, "show")).containsPattern("BACKSTOP_OWNERS +1\n");

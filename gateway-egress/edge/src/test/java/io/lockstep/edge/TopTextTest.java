@@ -18,10 +18,10 @@ final class TopTextTest {
         final List<String> lines = cell.ask(host -> text.lines(host, 2));
         assertThat(String.join("\n", lines))
                 .contains(
-                        "trading UNKNOWN, last ACTIVE   member 2 is the leader   account 0: gateway 1, account 1: gateway 1",
+                        "trading UNKNOWN, last ACTIVE   member 2 is the leader   Binance spot account: gateway 1, Binance futures account: gateway 1",
                         " s ago",
                         " USDT, unrealised ",
-                        "BTCUSDT.spot#0       SYNCED",
+                        "BTC/USDT at Binance                SYNCED",
                         "maker-btc-spot RUNNING");
     }
 

@@ -3,11 +3,12 @@ package io.lockstep.venue;
 import com.typesafe.config.Config;
 import io.lockstep.codecs.Release;
 import io.lockstep.codecs.venue.ExchangeNames;
+import io.lockstep.gatewayingress.feed.AppliedFile;
 import io.lockstep.gatewayingress.feed.ChangedFile;
 import io.lockstep.gatewayingress.feed.LiveFeeds;
 import io.lockstep.process.WorkLoop;
 import io.lockstep.process.deployment.Deployment;
-import io.lockstep.process.deployment.FirmFile;
+import io.lockstep.process.deployment.PriceSource;
 import io.lockstep.process.deployment.SelectedInstruments;
 import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.process.options.SettingsOptions;
@@ -130,16 +131,16 @@ public final class VenueMain implements Callable<Integer> {
                         || config.markets().values().stream().anyMatch(market -> LiveFeeds.isLive(market.source()));
                 final SelectedInstruments selected = SelectedInstruments.of(deployment);
                 final Supplier<Config> pairs = new ChangedFile<>(selected.file(), selected::content);
-                final Supplier<Config> content = new ChangedFile<>(
-                        FirmFile.withoutCell(file),
-                        () -> SettingsFile.read(file).content());
-                return () -> WorkLoop.run(
-                        "venue-simulator",
-                        () -> new DeployedVenue(
-                                config,
-                                isLasting,
-                                () -> content.get().withFallback(pairs.get()),
-                                () -> VenueConfig.load(file, all)));
+                final Supplier<Config> content =
+                        AppliedFile.of(file, () -> SettingsFile.read(file).content());
+                return () -> WorkLoop.run("venue-simulator", () -> {
+                    new PriceSource(deployment).recordIfUnknown();
+                    return new DeployedVenue(
+                            config,
+                            isLasting,
+                            () -> content.get().withFallback(pairs.get()),
+                            () -> VenueConfig.load(file, all));
+                });
             }
             return () -> WorkLoop.run("venue-simulator", () -> new VenueProcess(config));
         });

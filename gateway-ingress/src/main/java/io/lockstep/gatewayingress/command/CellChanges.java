@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Compares the section {@code cell} with the engine, and changes nothing. */
 public final class CellChanges {
@@ -21,8 +22,9 @@ public final class CellChanges {
         this.cell = cell;
     }
 
-    /** A line for each shard, limit, strategy and parameter that differs: the engine's value, then the file's. */
+    /** A line for each shard, limit, strategy and parameter that differs, in the names for people. */
     public List<String> differences() throws IOException {
+        commands.plan(cell.markets());
         return commands.query(queries -> {
             final List<String> lines = new ArrayList<>();
             for (final CellConfig.Shard shard : cell.shards()) {
@@ -35,13 +37,14 @@ public final class CellChanges {
             for (final CellConfig.Strategy strategy : cell.strategies()) {
                 lines.addAll(orError(strategy.name(), () -> compare(strategy, queries.directory())));
             }
-            return lines;
+            return lines.stream().map(commands.names()::in).toList();
         });
     }
 
     /** The differences, and the strategies that {@link CellApply#apply(boolean, boolean)} would start and stop. */
     public List<String> plan(boolean prune, boolean startsStopped) throws IOException {
-        final List<String> lines = new ArrayList<>(differences());
+        final List<String> lines = new ArrayList<>();
+        final List<String> differences = differences();
         final Directory directory = commands.directory();
         cell.strategies().stream()
                 .filter(each -> each.start() && CellApply.mayStart(directory.findStrategy(each.id()), startsStopped))
@@ -52,6 +55,8 @@ public final class CellChanges {
         if (prune) {
             new RemovedStrategies(directory, cell).names().forEach(name -> lines.add(name + ": stop"));
         }
+        lines.replaceAll(commands.names()::in);
+        lines.addAll(0, differences);
         return lines;
     }
 
@@ -66,13 +71,11 @@ public final class CellChanges {
 
     private List<String> compare(CellConfig.Shard shard, Directory directory) {
         final Directory.Shard known = directory.findShard(shard.id());
-        if (known == null || known.accountId() != shard.accountId() || known.instrumentId() != shard.instrumentId()) {
-            return List.of("shard %d: %s → instrument %d in account %d"
-                    .formatted(
-                            shard.id(),
-                            known == null ? "none" : known.name(),
-                            shard.instrumentId(),
-                            shard.accountId()));
+        if (known == null) {
+            return List.of("add shard " + shard.id());
+        } else if (known.accountId() != shard.accountId() || known.instrumentId() != shard.instrumentId()) {
+            return List.of("%s: change to instrument %d in account %d"
+                    .formatted(known.name(), shard.instrumentId(), shard.accountId()));
         }
         final List<String> lines = new ArrayList<>(commands.validator().changes(CellApply.limitsOf(shard)));
         CellApply.optionalLimitsOf(shard)
@@ -86,13 +89,14 @@ public final class CellChanges {
                 || !known.name().equals(strategy.name())
                 || known.shardId() != strategy.shardId()
                 || !StrategyVersions.areVersions(known.kind(), strategy.kind())) {
-            return List.of("strategy %d: %s → %s, %s on shards %s"
+            return List.of("%s %s, a %s on %s"
                     .formatted(
-                            strategy.id(),
-                            known == null ? "none" : known.name() + ", " + known.kind(),
+                            known == null ? "add" : "replace " + known.name() + ", a " + known.kind() + ", with",
                             strategy.name(),
                             strategy.kind(),
-                            strategy.shardIds()));
+                            strategy.shardIds().stream()
+                                    .map(id -> "shard " + id)
+                                    .collect(Collectors.joining(" and "))));
         }
         return strategy.parameters().entrySet().stream()
                 .map(each -> commands.validator()

@@ -31,7 +31,10 @@ final class CellCommands {
                     "Retires a shard or a strategy that has no position or order. This frees its capacity and keeps its history. A new definition revives it.",
             footer = {"", "Example: retire --strategy my-trend"})
     static final class RetireScope extends Subcommand.Binding {
-        @Option(names = "--shard", paramLabel = "SHARD", description = "The shard, by name or number.")
+        @Option(
+                names = "--shard",
+                paramLabel = "SHARD",
+                description = "The pair, such as BTCUSDT, or a shard's name or number.")
         @Nullable
         String shard;
 
@@ -185,7 +188,7 @@ final class CellCommands {
             }
 
             final List<String> plan = new CellChanges(commands, cell).plan(prune, startsStopped);
-            plan.addAll(listed.changes());
+            listed.changes().stream().map(commands.names()::in).forEach(plan::add);
             preview(call, plan, listed, file);
             if (isDryRun) {
                 warn(call, Coverage::gaps);

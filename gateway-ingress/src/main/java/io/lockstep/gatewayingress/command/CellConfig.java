@@ -2,6 +2,8 @@ package io.lockstep.gatewayingress.command;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueType;
+import io.lockstep.codecs.DisplayNames;
+import io.lockstep.codecs.ShardName;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
@@ -13,10 +15,12 @@ import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.risk.MarginMode;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -300,5 +304,17 @@ public record CellConfig(
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
                         "shard " + id + " is not in cell.conf. Add it to shards, or correct the strategy"));
+    }
+
+    /** Of the shards whose instrument the file lists. */
+    List<DisplayNames.Market> markets() {
+        final Map<Integer, Instrument> byId = new HashMap<>();
+        instruments.forEach(each -> byId.put(each.id(), each));
+        return shards.stream()
+                .flatMap(shard -> Stream.ofNullable(byId.get(shard.instrumentId()))
+                        .map(each -> DisplayNames.Market.of(
+                                shard.id(),
+                                ShardName.of(each.venue(), each.symbol(), shard.positionSide(), shard.accountId()))))
+                .toList();
     }
 }

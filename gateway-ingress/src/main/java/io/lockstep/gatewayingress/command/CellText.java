@@ -17,11 +17,11 @@ final class CellText {
     }
 
     private static String all(ClusterQueries cell, Directory directory) {
-        final StringBuilder text = new StringBuilder(String.format("%-6s %-24s%n", "shard", "name"));
+        final StringBuilder text = new StringBuilder(String.format("%-6s %-8s %s%n", "shard", "account", "market"));
         for (Directory.Shard shard : directory.shards()) {
-            text.append(String.format("%-6d %-24s%n", shard.id(), shard.name()));
+            text.append(String.format("%-6d %-8d %s%n", shard.id(), shard.accountId(), shard.name()));
         }
-        text.append(String.format("%n%-9s %-24s %-14s %-9s %s%n", "strategy", "name", "kind", "state", "shards"));
+        text.append(String.format("%n%-9s %-24s %-14s %-9s %s%n", "strategy", "name", "kind", "state", "markets"));
         for (Directory.Strategy strategy : directory.strategies()) {
             text.append(String.format(
                     "%-9d %-24s %-14s %-9s %s%n",
@@ -41,7 +41,7 @@ final class CellText {
         final Directory directory = cell.directory();
         final int legs = legs(cell, strategy).size();
         if (legs > 2) {
-            return legs + " shards";
+            return legs + " markets";
         }
         final Directory.Shard other = directory.findShard(strategy.otherShardId());
         return directory.shard(strategy.shardId()).name() + (other == null ? "" : ", " + other.name());
@@ -61,7 +61,7 @@ final class CellText {
         }
         for (LegStatus leg : legs(cell, strategy)) {
             final Directory.Shard of = cell.directory().shard(leg.shardId());
-            text.append(String.format("%n  %-22s %s", of.name(), leg.text(of)));
+            text.append(String.format("%n  %s: %s", of.name(), leg.text(of)));
         }
         return text.toString();
     }

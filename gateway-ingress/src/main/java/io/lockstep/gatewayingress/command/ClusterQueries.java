@@ -1,5 +1,6 @@
 package io.lockstep.gatewayingress.command;
 
+import io.lockstep.codecs.DisplayNames;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.DirectoryQueryEncoder;
 import io.lockstep.codecs.log.InstrumentQueryEncoder;
@@ -55,11 +56,17 @@ final class ClusterQueries implements CellQueries {
     private final Desk desk;
     private final long timeoutNs;
     private @Nullable Directory directory;
+    private List<DisplayNames.Market> markets = List.of();
     private @Nullable RiskStatus riskStatus;
 
     ClusterQueries(Desk desk, long timeoutNs) {
         this.desk = desk;
         this.timeoutNs = timeoutNs;
+    }
+
+    /** Those of the latest response, without a query. */
+    List<DisplayNames.Market> markets() {
+        return markets;
     }
 
     /** To be called after a command has defined something or raised the level. */
@@ -104,6 +111,7 @@ final class ClusterQueries implements CellQueries {
     private RejectReason queryDirectory() {
         final RejectReason reason = send(writer -> writer.begin(new DirectoryQueryEncoder()));
         directory = desk.told().directory();
+        markets = directory == null ? markets : directory.markets();
         return reason;
     }
 

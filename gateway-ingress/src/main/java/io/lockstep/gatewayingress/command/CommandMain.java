@@ -186,9 +186,14 @@ public final class CommandMain {
                     Confirmation.atTerminal(isConfirmed),
                     call.isStrict());
             try {
-                call.out().println(action.run(commands));
+                final String summary = action.run(commands);
+                call.out().println(commands.names().in(summary));
+            } catch (IOException | IllegalArgumentException e) {
+                throw new IOException(commands.names().in(String.valueOf(e.getMessage())), e);
             } finally {
-                commands.warnings().forEach(warning -> call.err().println("lockstep command: warning: " + warning));
+                commands.warnings().stream()
+                        .map(commands.names()::in)
+                        .forEach(warning -> call.err().println("lockstep command: warning: " + warning));
                 commands.desk().close();
             }
             return 0;

@@ -1,5 +1,6 @@
 package io.lockstep.gatewayingress.command;
 
+import io.lockstep.codecs.DisplayNames;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.SubmitOrdersEncoder;
 import io.lockstep.commands.CancelAll;
@@ -41,6 +42,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.agrona.sbe.MessageEncoderFlyweight;
 import org.jspecify.annotations.Nullable;
 
@@ -88,6 +90,7 @@ public final class Commands {
     private final ClusterQueries queries;
     private final CommandValidator validator;
     private final List<String> warnings = new ArrayList<>();
+    private List<DisplayNames.Market> plannedMarkets = List.of();
 
     /** @param timeoutNs for a complete response to a query */
     public Commands(Desk desk, long timeoutNs) {
@@ -122,6 +125,21 @@ public final class Commands {
     /** Warnings about the values of the commands so far. */
     List<String> warnings() {
         return warnings;
+    }
+
+    /** The names of the markets that the commands so far have met. It sends no query, so it also works after a failure. */
+    DisplayNames names() {
+        return DisplayNames.of(Stream.concat(
+                        queries.markets().stream(),
+                        plannedMarkets.stream()
+                                .filter(planned -> queries.markets().stream()
+                                        .noneMatch(known -> known.shardId() == planned.shardId())))
+                .toList());
+    }
+
+    /** Lets {@link #names} cover the markets that {@code apply} is about to add. */
+    void plan(List<DisplayNames.Market> markets) {
+        plannedMarkets = markets;
     }
 
     /** Queries the cell. */
@@ -209,8 +227,9 @@ public final class Commands {
     /** Returns false if the change that the command has just requested stays pending. */
     private boolean confirm(ValidCommand command) throws IOException {
         final long changeId = desk.pendingChange();
-        final Confirmation.Answer answer =
-                hasSingleOperator() ? ask("Confirm \"" + command.summary() + "\"?") : Confirmation.Answer.UNAVAILABLE;
+        final Confirmation.Answer answer = hasSingleOperator()
+                ? ask("Confirm \"" + names().in(command.summary()) + "\"?")
+                : Confirmation.Answer.UNAVAILABLE;
         if (answer == Confirmation.Answer.NO) {
             execute(new DecideChange(changeId, DecideChange.Decision.DROP));
             throw new IOException(command.subject() + " was not confirmed, and was dropped");

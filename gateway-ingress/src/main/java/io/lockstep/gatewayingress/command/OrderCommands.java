@@ -34,7 +34,7 @@ final class OrderCommands {
                 names = "--shard",
                 required = true,
                 paramLabel = "SHARD",
-                description = "The shard, by name (BTCUSDT.spot#0) or number.")
+                description = "The pair, such as BTCUSDT, or a shard's name or number.")
         String shard;
 
         @Parameters(index = "0", paramLabel = "SIDE", description = "${COMPLETION-CANDIDATES}")
@@ -252,14 +252,22 @@ final class OrderCommands {
     @Command(
             name = "close",
             description =
-                    "Closes a shard's position with reduce-only market orders, split to fit the order size limit. Running strategies may open it again.")
+                    "Closes a position with reduce-only market orders, split to fit the order size limit. A hedged position closes both legs. Running strategies may open it again.")
     static final class Close extends Subcommand {
+        @Parameters(
+                index = "0",
+                arity = "0..1",
+                paramLabel = "PAIR",
+                description = "Such as BTCUSDT. If several markets have it, add the exchange: okx:BTC/USDT:USDT.")
+        @Nullable
+        String pair;
+
         @Option(
                 names = "--shard",
-                required = true,
                 paramLabel = "SHARD",
-                description = "The shard, by name (BTCUSDT.spot#0) or number.")
-        String shard;
+                description = "The same as PAIR; also a shard's name or number.")
+        @Nullable
+        String shardOption;
 
         @Option(names = "--force", description = "Close it even if the market data is stale, at an unknown price.")
         boolean force;
@@ -280,6 +288,10 @@ final class OrderCommands {
 
         @Override
         public Integer call() {
+            final String shard = pair == null ? shardOption : pair;
+            if (shard == null || (pair != null && shardOption != null)) {
+                throw usageError("Name one pair to close, as in: lockstep close BTCUSDT");
+            }
             return parent.close(
                     owner == null && quantity == null
                             ? new ClosePosition(shard, force)
@@ -289,7 +301,11 @@ final class OrderCommands {
 
     @Command(name = "set-stop", description = "Sets or moves the stop-loss of a trade.")
     static final class StopLoss extends Subcommand.Binding {
-        @Option(names = "--shard", required = true, paramLabel = "SHARD", description = "The shard, by name or number.")
+        @Option(
+                names = "--shard",
+                required = true,
+                paramLabel = "SHARD",
+                description = "The pair, such as BTCUSDT, or a shard's name or number.")
         String shard;
 
         @Option(

@@ -1,5 +1,6 @@
 package io.lockstep.gatewayingress.command;
 
+import io.lockstep.codecs.LimitNames;
 import io.lockstep.commands.DecideChange;
 import io.lockstep.commands.HaltEntries;
 import io.lockstep.commands.HaltTrading;
@@ -14,11 +15,13 @@ import io.lockstep.commands.SetTradingState;
 import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.TradingState;
-import java.util.stream.Stream;
+import java.util.TreeSet;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
 
 /** The subcommands for trading states, limits, margin terms and four-eyes approval. */
 @SuppressWarnings("NullAway.Init")
@@ -112,16 +115,17 @@ final class RiskCommands {
                 index = "0",
                 paramLabel = "LIMIT",
                 description =
-                        "Such as DAILY_LOSS_UNITS, DRAWDOWN_UNITS, CLOSE_ON_LOSS, GROSS_EXPOSURE_UNITS, OPEN_ORDERS, or for a shard"
-                                + " MAX_POSITION_LOTS. All limits: ops/docs/reference/reference.md.")
+                        "Such as daily-loss, drawdown, close-on-loss, max-exposure, open-orders, or for a shard max-position."
+                                + " Constants such as DAILY_LOSS_UNITS work too. All limits: ops/docs/trading/risk.md.",
+                converter = LimitConverter.class)
         io.lockstep.codecs.log.RiskLimit limit;
 
         @Parameters(
                 index = "1",
                 paramLabel = "VALUE",
                 description =
-                        "An amount for …_UNITS (500 or 500USDT), a quantity for …_LOTS (0.1BTC), a duration for …_NS (500ms;"
-                                + " nanoseconds without a unit), a ratio for …_PPM (50%%), otherwise a whole number. The word none removes the limit.")
+                        "Depending on the limit: an amount (500 or 500USDT), a quantity (0.1BTC), a duration (500ms;"
+                                + " nanoseconds without a unit), a ratio (50%%), or a whole number. The word none removes the limit.")
         String value;
 
         @ArgGroup
@@ -129,10 +133,7 @@ final class RiskCommands {
 
         @Override
         OperatorCommand bind() {
-            final RiskLimit known = Stream.of(RiskLimit.values())
-                    .filter(each -> each.name().equals(limit.name()))
-                    .findFirst()
-                    .orElseThrow(() -> usageError(limit + " is not a limit. Use one of those listed below."));
+            final RiskLimit known = RiskLimit.valueOf(limit.name());
             final boolean remove = value.equals("none") || value.equals("-1");
             return new SetLimit(known, remove ? null : value, remove, scope.shard, scope.account(), scope.strategy);
         }
@@ -147,7 +148,7 @@ final class RiskCommands {
                 names = "--shard",
                 required = true,
                 paramLabel = "SHARD",
-                description = "The shard, by name (BTCUSDT.spot#0) or number.")
+                description = "The pair, such as BTCUSDT, or a shard's name or number.")
         String shard;
 
         @Option(
@@ -259,7 +260,7 @@ final class RiskCommands {
                 names = "--shard",
                 required = true,
                 paramLabel = "SHARD",
-                description = "The shard, by name (BTCUSDT.spot#0) or number.")
+                description = "The pair, such as BTCUSDT, or a shard's name or number.")
         String shard;
 
         @Parameters(index = "0", paramLabel = "MODE", description = "${COMPLETION-CANDIDATES}")
@@ -336,6 +337,16 @@ final class RiskCommands {
         @Override
         OperatorCommand bind() {
             return new DecideChange(change, DecideChange.Decision.DROP);
+        }
+    }
+
+    static final class LimitConverter implements ITypeConverter<io.lockstep.codecs.log.RiskLimit> {
+        @Override
+        public io.lockstep.codecs.log.RiskLimit convert(String text) {
+            return LimitNames.parse(text)
+                    .map(io.lockstep.codecs.log.RiskLimit::valueOf)
+                    .orElseThrow(() -> new TypeConversionException(
+                            text + " is not a limit. Use one of " + new TreeSet<>(LimitNames.ALL.values())));
         }
     }
 }

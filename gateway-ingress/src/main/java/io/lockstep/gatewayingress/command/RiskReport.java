@@ -1,5 +1,6 @@
 package io.lockstep.gatewayingress.command;
 
+import io.lockstep.codecs.LimitNames;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.outbox.MarketOrigin;
 import io.lockstep.codecs.outbox.RiskLimit;
@@ -176,8 +177,10 @@ final class RiskReport {
             if (!scope.limits().isEmpty()) {
                 lines.add(name(scope.kind(), scope.id()));
                 scope.limits()
-                        .forEach((limit, value) -> lines.add(
-                                String.format("  %-26s %s", limit, value(limit, value, scope.kind(), scope.id()))));
+                        .forEach((limit, value) -> lines.add(String.format(
+                                "  %-26s %s",
+                                LimitNames.of(limit.name(), scope.kind() == Scope.SHARD),
+                                value(limit, value, scope.kind(), scope.id()))));
             }
         }
         return lines;

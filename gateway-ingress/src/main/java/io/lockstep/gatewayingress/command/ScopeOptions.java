@@ -8,7 +8,7 @@ final class ScopeOptions {
     @Option(
             names = "--shard",
             paramLabel = "SHARD",
-            description = "Only this shard, by its name (BTCUSDT.spot#0) or number.")
+            description = "Only this pair, such as BTCUSDT, or this shard by its name or number.")
     @Nullable
     String shard;
 

@@ -105,7 +105,7 @@ final class StrategyCommands {
                 required = true,
                 paramLabel = "SHARD",
                 description =
-                        "The shard, by name (BTCUSDT.spot#0) or number. A portfolio strategy takes up to 200, separated by commas.")
+                        "The pair, such as BTCUSDT, or a shard's name or number. A portfolio strategy takes up to 200, separated by commas.")
         String shard;
 
         @Option(names = "--other-shard", paramLabel = "SHARD", description = "The second leg of a pair.")
@@ -130,7 +130,7 @@ final class StrategyCommands {
                 names = "--shard",
                 required = true,
                 paramLabel = "SHARD",
-                description = "The shard, by name (BTCUSDT.spot#0) or number.")
+                description = "The pair, such as BTCUSDT, or a shard's name or number.")
         String shard;
 
         @Option(

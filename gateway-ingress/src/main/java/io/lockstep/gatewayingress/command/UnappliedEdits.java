@@ -7,6 +7,7 @@ import io.lockstep.commands.cell.Target;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.OverriddenSettings;
+import io.lockstep.process.deployment.PriceSource;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.process.status.ProcessInfo;
@@ -35,6 +36,10 @@ final class UnappliedEdits {
     static List<String> of(Deployment cell) throws IOException {
         final List<String> lines = new ArrayList<>();
         OverriddenSettings.in(cell.file()).forEach(line -> lines.add(line + ". Remove one of the two"));
+        new PriceSource(cell)
+                .pendingChange()
+                .ifPresent(change -> lines.add(change + ". That takes effect only after lockstep down and lockstep up,"
+                        + " and only without open trades. To start the dry run over instead, run lockstep reset"));
         final Map<String, String> wanted = SettingsFile.read(cell.file()).checksums();
         final Set<String> sections = new TreeSet<>();
         try (StatusClient http = new StatusClient(TIMEOUT)) {
@@ -99,7 +104,7 @@ final class UnappliedEdits {
                     if (value != RiskLimit.NONE && !cell.limits().containsKey(name)) {
                         lines.add("cell." + name + " is not in the file, but stays "
                                 + Unit.of(limit.name()).format(value) + ". To remove it: lockstep command limit "
-                                + limit + " none");
+                                + name + " none");
                     }
                 });
         for (final CellConfig.Strategy listed : cell.strategies()) {

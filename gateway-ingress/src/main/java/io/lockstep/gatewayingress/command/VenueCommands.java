@@ -25,7 +25,11 @@ final class VenueCommands {
                     "Sets a shard's margin mode and leverage at the venue, and waits for the result. Raising the leverage, or leaving isolated margin, needs four-eyes approval.",
             footer = {"", "Example: leverage --shard BTCUSDT.usdm#1 ISOLATED 3"})
     static final class Leverage extends Subcommand {
-        @Option(names = "--shard", required = true, paramLabel = "SHARD", description = "The shard, by name or number.")
+        @Option(
+                names = "--shard",
+                required = true,
+                paramLabel = "SHARD",
+                description = "The pair, such as BTCUSDT, or a shard's name or number.")
         String shard;
 
         @Option(names = "--release", description = "Withdraw the request, and accept the venue's settings.")
@@ -97,7 +101,11 @@ final class VenueCommands {
                     "Gives unowned coins, or a position that only the venue has, to a strategy. Needs four-eyes approval.",
             footer = {"", "Example: adopt --shard BTCUSDT.spot#0 --to my-trend 0.5 --price 58000 --stop 55000"})
     static final class Adopt extends Subcommand.Binding {
-        @Option(names = "--shard", required = true, paramLabel = "SHARD", description = "The shard, by name or number.")
+        @Option(
+                names = "--shard",
+                required = true,
+                paramLabel = "SHARD",
+                description = "The pair, such as BTCUSDT, or a shard's name or number.")
         String shard;
 
         @Option(

@@ -5,7 +5,6 @@ import io.lockstep.codecs.venue.ExchangeNames;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.process.WorkLoop;
 import io.lockstep.process.deployment.Deployment;
-import io.lockstep.process.deployment.FirmFile;
 import io.lockstep.process.deployment.Mode;
 import io.lockstep.process.deployment.SelectedInstruments;
 import io.lockstep.process.deployment.SelectedInstruments.Entry;
@@ -94,13 +93,12 @@ public final class FeedMain implements Callable<Integer> {
                 FeedOrigin.requireExchange(config, keys);
             }
             final Supplier<List<InstrumentKey>> listed =
-                    cell == null ? () -> keys : new ChangedFile<>(FirmFile.withoutCell(cell), this::instruments);
+                    cell == null ? () -> keys : AppliedFile.of(cell, this::instruments);
             final Supplier<List<Entry>> selected = selected(SettingsFile.ifDeployment(file));
             final Supplier<List<InstrumentKey>> known = () -> withSelected(listed.get(), selected.get());
             final Supplier<Set<Integer>> released = () -> released(listed.get(), selected.get());
-            final Supplier<FeedConfig> current = file == null
-                    ? () -> config
-                    : new ChangedFile<>(FirmFile.withoutCell(file), () -> FeedConfig.load(file, all));
+            final Supplier<FeedConfig> current =
+                    file == null ? () -> config : AppliedFile.of(file, () -> FeedConfig.load(file, all));
             final CellSubscriptions.Inputs inputs = new CellSubscriptions.Inputs(known, released, current);
             return () -> WorkLoop.run("feed", () -> new FeedProcess(config, inputs, isLive));
         });

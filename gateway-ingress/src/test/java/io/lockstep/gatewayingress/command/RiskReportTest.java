@@ -126,9 +126,9 @@ final class RiskReportTest {
         assertThat(text.replaceAll(" +", " "))
                 .contains(
                         "halts: none",
-                        "MAX_ORDER_LOTS 0.02 BTC\n",
-                        "WINDOW_NS 1500 ms\n",
-                        "DAILY_LOSS_UNITS 50\n",
+                        "max-order 0.02 BTC\n",
+                        "window 1500 ms\n",
+                        "daily-loss 50\n",
                         "change 1, requested by alice: everything: OPEN_ORDERS becomes none",
                         "change 2, requested by bob: account 0: ADJUSTMENT -0.5 BTC");
     }

@@ -46,7 +46,8 @@ final class LedgerDifferenceTest extends CellOperator {
         final String change =
                 change(command(1, "correct", "--account", "0", "500", "USDT", "--reason", "deposit 8f3a"));
         assertThat(command(0, "ledger"))
-                .contains("requested by operator: account 0: CORRECTION 500 USDT, reason \"deposit 8f3a\"");
+                .contains(
+                        "requested by operator: the Binance spot account: CORRECTION 500 USDT, reason \"deposit 8f3a\"");
         assertThat(command(0, "show")).contains("CORRECTION 500");
         assertThat(command(1, "approve", change)).contains("SAME_PERSON");
         approve(change);
@@ -103,7 +104,8 @@ final class LedgerDifferenceTest extends CellOperator {
             awaitLog("node-0", "trading HALTED on " + shard + ", cause DIFFERENCE");
             awaitPage("node", "/metrics", "lockstep_trading_state{scope=\"" + shard + "\",state=\"HALTED\",} 1.0");
         }
-        assertThat(command(0, "show")).contains("BTCUSDT.spot#0: HALTED, cause DIFFERENCE", "ledger-difference.md");
+        assertThat(command(0, "show"))
+                .contains("BTC/USDT at Binance: HALTED, cause DIFFERENCE", "ledger-difference.md");
     }
 
     private void awaitLedger(String wallet, String text) throws IOException {

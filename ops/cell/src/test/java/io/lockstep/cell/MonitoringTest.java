@@ -50,18 +50,18 @@ final class MonitoringTest extends CellOperator {
         }
         awaitPage("node", "/metrics", SHARD_HALTED + "1.0");
         assertThat(command(0, "unkill"))
-                .contains("BTCUSDT.spot#0: HALTED, cause COMMAND", "unkill --shard 0")
+                .contains("BTC/USDT at Binance: HALTED, cause COMMAND", "unkill --shard 0")
                 .doesNotContain("trading is ACTIVE");
-        assertThat(command(1, "unkill", "--shard", "0")).contains("account 1: REDUCING", "approve 1");
+        assertThat(command(1, "unkill", "--shard", "0")).contains("the Binance futures account: REDUCING", "approve 1");
         assertThat(command(0, "show"))
                 .contains(
-                        "BTCUSDT.spot#0: HALTED, cause COMMAND",
+                        "BTC/USDT at Binance: HALTED, cause COMMAND",
                         "MAX_ORDER_LOTS",
-                        "change 1, requested by operator: BTCUSDT.spot#0: trading becomes ACTIVE");
+                        "change 1, requested by operator: BTC/USDT at Binance: trading becomes ACTIVE");
 
         assertThat(command(0, "--set", "principal=operator-2", "approve", "1"))
-                .contains("account 1: REDUCING")
-                .doesNotContain("BTCUSDT.spot#0");
+                .contains("the Binance futures account: REDUCING")
+                .doesNotContain("BTC/USDT at Binance");
         awaitPage("node", "/metrics", SHARD_HALTED + "0.0");
     }
 

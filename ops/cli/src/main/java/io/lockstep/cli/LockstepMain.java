@@ -44,6 +44,8 @@ public final class LockstepMain implements Runnable {
             "pause", "To pause a strategy: lockstep strategy pause NAME\nTo halt all entries: lockstep halt",
             "login|signin|link|dashboard|open", "For a link to the dashboard: lockstep sign-in",
             "ps|ls", "To list the processes: lockstep status",
+            "trades|positions|orders|balance",
+                    "To list the open positions: lockstep status\nFor closed trades and balances: lockstep report\nFor a link to the dashboard: lockstep sign-in",
             "rm|clean", "To start a dry run over: lockstep reset");
 
     @Option(names = "--all", description = "List all commands.")

@@ -201,16 +201,16 @@ final class AlertMonitorTest {
 
         assertThat(lines(notifications(Topic.HALT)))
                 .containsExactly(
-                        "1 FIRING WARNING Trading reduce-only on SYMBOL0.spot#0: operator command",
-                        "1 FIRING CRITICAL Trading halted on SYMBOL0.spot#0: operator command",
-                        "1 RESOLVED CRITICAL Trading halted on SYMBOL0.spot#0: operator command");
+                        "1 FIRING WARNING Trading reduce-only on BTC/USDT at Binance: operator command",
+                        "1 FIRING CRITICAL Trading halted on BTC/USDT at Binance: operator command",
+                        "1 RESOLVED CRITICAL Trading halted on BTC/USDT at Binance: operator command");
         assertThat(notifications(Topic.HALT).getFirst().scopes())
                 .containsExactly("account:0", "instrument:SYMBOL0.spot", "shard:SYMBOL0.spot#0");
         final List<Notification> approvals = notifications(Topic.APPROVAL_PENDING);
         assertThat(lines(approvals))
                 .containsExactly(
-                        "1 FIRING WARNING Change 1 needs approval: resume trading on SYMBOL0.spot#0",
-                        "1 RESOLVED WARNING Change 1 needs approval: resume trading on SYMBOL0.spot#0");
+                        "1 FIRING WARNING Change 1 needs approval: resume trading on BTC/USDT at Binance",
+                        "1 RESOLVED WARNING Change 1 needs approval: resume trading on BTC/USDT at Binance");
         assertThat(approvals.getFirst().text()).startsWith("Requested by alice.");
         assertThat(approvals.getLast().text()).startsWith("Approved by bob.");
     }
@@ -227,8 +227,8 @@ final class AlertMonitorTest {
         final List<Notification> differences = notifications(Topic.LEDGER_DIFFERENCE);
         assertThat(lines(differences))
                 .containsExactly(
-                        "10 FIRING CRITICAL Ledger difference in the USDT wallet of account 0",
-                        "30 RESOLVED CRITICAL Ledger difference in the USDT wallet of account 0");
+                        "10 FIRING CRITICAL Ledger difference in the USDT wallet of the Binance account",
+                        "30 RESOLVED CRITICAL Ledger difference in the USDT wallet of the Binance account");
         assertThat(differences.getFirst().text())
                 .startsWith("The ledger has 1000 USDT, but the venue reports 900 USDT.");
     }
@@ -246,8 +246,8 @@ final class AlertMonitorTest {
 
         assertThat(lines(notifications(Topic.STALE_FEED)))
                 .containsExactly(
-                        "21 FIRING WARNING Market data of SYMBOL0.spot is stale",
-                        "56 RESOLVED WARNING Market data of SYMBOL0.spot is stale");
+                        "21 FIRING WARNING Market data of BTC/USDT at Binance is stale",
+                        "56 RESOLVED WARNING Market data of BTC/USDT at Binance is stale");
     }
 
     @Test
@@ -263,13 +263,13 @@ final class AlertMonitorTest {
 
         assertThat(lines(notifications(Topic.VENUE_DOWN)))
                 .containsExactly(
-                        "13 FIRING CRITICAL The venue of account 0 is unreachable",
-                        "31 RESOLVED CRITICAL The venue of account 0 is unreachable");
+                        "13 FIRING CRITICAL The venue of the Binance account is unreachable",
+                        "31 RESOLVED CRITICAL The venue of the Binance account is unreachable");
         assertThat(notifications(Topic.VENUE_DOWN).getFirst().text()).startsWith("No gateway holds");
         assertThat(lines(notifications(Topic.ORDER_IN_DOUBT)))
                 .containsExactly(
-                        "15 FIRING CRITICAL An order on SYMBOL0.spot#0 is in doubt",
-                        "31 RESOLVED CRITICAL An order on SYMBOL0.spot#0 is in doubt");
+                        "15 FIRING CRITICAL An order on BTC/USDT at Binance is in doubt",
+                        "31 RESOLVED CRITICAL An order on BTC/USDT at Binance is in doubt");
     }
 
     @Test
@@ -361,11 +361,12 @@ final class AlertMonitorTest {
 
         assertThat(notifications(Topic.FILL))
                 .hasSize(4)
-                .allSatisfy(each -> assertThat(each.title()).isEqualTo("Sold 0.01 SYMBOL0.spot#0 at 60000.5"));
+                .allSatisfy(
+                        each -> assertThat(each.title()).isEqualTo("Sold 0.01 BTC at 60000.5 on BTC/USDT at Binance"));
         assertThat(lines(notifications(Topic.ANOMALY)))
                 .containsExactly(
-                        "0 EVENT WARNING Anomaly on SYMBOL0.spot#0: fill of unknown order",
-                        "300 EVENT WARNING Anomaly on SYMBOL0.spot#0: fill of unknown order");
+                        "0 EVENT WARNING Anomaly on BTC/USDT at Binance: fill of unknown order",
+                        "300 EVENT WARNING Anomaly on BTC/USDT at Binance: fill of unknown order");
     }
 
     @Test
@@ -385,7 +386,7 @@ final class AlertMonitorTest {
         assertThat(summaries.getFirst().text()).isEqualTo("""
             Fills: 1.
             USDT: realised 0, unrealised +5, fees -0.00075, funding 0
-            SYMBOL0.spot#0: +4.99925 USDT""");
+            BTC/USDT at Binance: +4.99925 USDT""");
     }
 
     @Test
@@ -398,7 +399,7 @@ final class AlertMonitorTest {
 
         final Instant start = EpochNanos.toInstant(ScriptedLog.START_NS).plusSeconds(10);
         assertThat(lines(notifications(MonitorState.startingAt(start), Set.of())))
-                .containsExactly("10 FIRING CRITICAL Trading halted on account 0: operator command");
+                .containsExactly("10 FIRING CRITICAL Trading halted on the Binance account: operator command");
     }
 
     @Test
@@ -462,7 +463,7 @@ final class AlertMonitorTest {
         pass(2);
 
         assertThat(lines(notifications(Topic.UNPROTECTED_POSITION)))
-                .containsExactly("6 FIRING CRITICAL A position on SYMBOL0.spot#0 is unprotected");
+                .containsExactly("6 FIRING CRITICAL A position on BTC/USDT at Binance is unprotected");
     }
 
     @Test
@@ -490,7 +491,7 @@ final class AlertMonitorTest {
         final AlertMonitor monitor = new AlertMonitor(Thresholds.DEFAULT, FROM_BEGINNING, Set::of, (_, _) -> {});
         log.replay(monitor, StreamStart.BEGINNING, 0);
 
-        assertThat(monitor.openPositions()).endsWith("0.01000 on SYMBOL0.spot#0 (unassigned), unprotected.");
+        assertThat(monitor.openPositions()).endsWith("0.01000 on BTC/USDT at Binance (unassigned), unprotected.");
         assertThat(notifications(Topic.HALT).getFirst().text())
                 .contains("stops are suspended." + monitor.openPositions());
     }
@@ -503,7 +504,7 @@ final class AlertMonitorTest {
         assertThat(notifications(FROM_BEGINNING, Set.of()))
                 .singleElement()
                 .asString()
-                .contains("signal was rejected", "SYMBOL0.spot#0");
+                .contains("signal was rejected", "BTC/USDT at Binance");
     }
 
     @Test
@@ -516,6 +517,6 @@ final class AlertMonitorTest {
 
         assertThat(notifications(FROM_BEGINNING, Set.of()))
                 .map(Notification::title)
-                .containsExactly("Trading in SYMBOL0.spot ends at 2023-11-17T22:13:20Z");
+                .containsExactly("Trading in BTC/USDT at Binance ends at 2023-11-17T22:13:20Z");
     }
 }

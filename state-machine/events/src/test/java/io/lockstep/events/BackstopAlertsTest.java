@@ -35,7 +35,7 @@ final class BackstopAlertsTest {
     @Test
     void shouldWarnOfABackstopThatStaysMissing() {
         assertThat(after(29)).isEmpty();
-        assertThat(after(3)).containsExactly("FIRING WARNING A position on SYMBOL0.spot#0 has no full backstop");
+        assertThat(after(3)).containsExactly("FIRING WARNING A position on BTC/USDT at Binance has no full backstop");
         report(ExecutionKind.ACCEPTED);
         assertThat(after(32)).hasSize(2).last().asString().startsWith("RESOLVED");
     }
@@ -54,7 +54,7 @@ final class BackstopAlertsTest {
         report(ExecutionKind.CANCELLED);
         assertThat(after(1))
                 .containsExactly(
-                        "EVENT WARNING A backstop on SYMBOL0.spot#0 (unassigned) was cancelled at the exchange");
+                        "EVENT WARNING A backstop on BTC/USDT at Binance (unassigned) was cancelled at the exchange");
         assertThat(after(310)).hasSize(1);
     }
 
@@ -67,7 +67,7 @@ final class BackstopAlertsTest {
         setStep(600);
         assertThat(after(3, Topic.ACCOUNT))
                 .containsExactly(
-                        "FIRING WARNING A part of the position on SYMBOL0.spot#0 is below the venue's quantity step");
+                        "FIRING WARNING A part of the position on BTC/USDT at Binance is below the venue's quantity step");
     }
 
     @Test
@@ -76,7 +76,7 @@ final class BackstopAlertsTest {
         assertThat(live.notificationsAfter(40, Topic.BACKSTOP, VenueEnvironment.TESTNET))
                 .isEmpty();
         assertThat(live.notificationsAfter(40, Topic.BACKSTOP, VenueEnvironment.LIVE))
-                .containsExactly("FIRING WARNING The live account 0 has no backstops");
+                .containsExactly("FIRING WARNING The Binance account trades live without backstops");
 
         enableBackstops(live);
         assertThat(live.notificationsAfter(40, Topic.BACKSTOP, VenueEnvironment.LIVE))

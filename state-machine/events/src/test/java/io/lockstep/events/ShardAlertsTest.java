@@ -44,7 +44,8 @@ final class ShardAlertsTest {
         assertThat(log.notificationsAfter(2, Topic.MARGIN))
                 .singleElement()
                 .asString()
-                .matches("FIRING WARNING A stop or backstop on \\S+ lies beyond the liquidation price");
+                .matches(
+                        "FIRING WARNING A stop or backstop on BTC/USDT perpetual at Binance lies beyond the liquidation price");
         reportLeverage(5);
         assertResolved(log.notificationsAfter(35, Topic.MARGIN));
     }

@@ -67,6 +67,11 @@ public record HedgeFigures(
         return IntStream.range(0, all.end()).mapToObj(all::get).toList();
     }
 
+    public boolean hasLeg(String legOwner, String shard) {
+        return owner.equals(legOwner)
+                && (first.shard().equals(shard) || second.shard().equals(shard));
+    }
+
     public static List<HedgeFigures> of(EngineState state) {
         return positions(state).stream().map(each -> of(state, each)).toList();
     }

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.headline;
 
+import io.lockstep.codecs.DisplayAmounts;
 import io.lockstep.codecs.Unit;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -38,7 +39,8 @@ public final class HedgeLines {
                 + (hedge.basis() == null ? "" : ", basis " + percent(hedge.basis(), 4))
                 + ", unhedged for " + rounded(hedge.unhedgedSeconds(), 3) + " s in total (longest "
                 + rounded(hedge.longestUnhedgedSeconds(), 3) + " s), slippage "
-                + rounded(hedge.slippage(), 4) + " of " + rounded(hedge.hedgedValue(), 2) + " "
+                + DisplayAmounts.of(hedge.slippage(), hedge.second().asset()) + " of " + rounded(hedge.hedgedValue(), 2)
+                + " "
                 + hedge.second().asset();
     }
 
@@ -52,7 +54,7 @@ public final class HedgeLines {
                                         .longValue()))
                 + (leg.funding().signum() == 0
                         ? ""
-                        : ", funding earned " + rounded(leg.funding(), 4) + " " + leg.asset())
+                        : ", funding earned " + DisplayAmounts.of(leg.funding(), leg.asset()) + " " + leg.asset())
                 + (leg.liquidationDistance() == null
                         ? ""
                         : ", " + percent(leg.liquidationDistance(), 1) + " from liquidation")

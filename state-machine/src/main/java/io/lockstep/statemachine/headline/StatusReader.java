@@ -56,7 +56,8 @@ public final class StatusReader {
                 warnings(),
                 Stream.of(new Protection(state).positions()).map(this::position).toList(),
                 NetPosition.of(state),
-                HedgeFigures.of(state));
+                HedgeFigures.of(state),
+                names.forDisplay().byIdentifier());
     }
 
     /** Without the instruments that have only retired shards, which no feed serves any more. */

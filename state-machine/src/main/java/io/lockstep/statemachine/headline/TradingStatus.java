@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.headline;
 
+import io.lockstep.codecs.DisplayNames;
 import io.lockstep.codecs.venue.QuantityUnit;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
@@ -7,7 +8,9 @@ import io.lockstep.statemachine.engine.protection.BackstopState;
 import io.lockstep.statemachine.engine.protection.StopState;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import io.lockstep.statemachine.wire.OwnedPositions;
+import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -20,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param environment UNKNOWN until a gateway has recorded it
  * @param strategies null from a release that does not report them
  * @param warnings a sentence with its remedy for each
+ * @param names see {@link DisplayNames}; null from a release that does not report them
  */
 public record TradingStatus(
         VenueEnvironment environment,
@@ -31,7 +35,8 @@ public record TradingStatus(
         List<String> warnings,
         List<Position> positions,
         List<NetPosition> netPositions,
-        List<HedgeFigures> hedges) {
+        List<HedgeFigures> hedges,
+        @Nullable Map<String, String> names) {
     public static final String ROUTE = "/trading";
 
     public record Market(String instrument, boolean synced) {}
@@ -58,12 +63,29 @@ public record TradingStatus(
             String coin) {
         public String text() {
             final QuantityUnit unit = QuantityUnit.ofLabel(quantityAsset);
-            return OwnedPositions.text(shard, owner, unit.shortText(quantity), Objects.toString(stop, ""), stopState)
+            return OwnedPositions.text(
+                            shard,
+                            owner,
+                            unit.text(new BigDecimal(quantity)).strip(),
+                            Objects.toString(stop, ""),
+                            stopState)
                     + OwnedPositions.backstopText(
                             backstopState,
-                            backstopQuantity == null ? "" : unit.shortText(backstopQuantity),
+                            backstopQuantity == null
+                                    ? ""
+                                    : unit.text(new BigDecimal(backstopQuantity))
+                                            .strip(),
                             Objects.toString(backstop, ""));
         }
+
+        /** Whether the lines of a hedged position show all that there is to know about it. */
+        public boolean isShownBy(List<HedgeFigures> hedges) {
+            return stopState == StopState.NONE && hedges.stream().anyMatch(each -> each.hasLeg(owner, shard));
+        }
+    }
+
+    public DisplayNames displayNames() {
+        return names == null ? DisplayNames.NONE : new DisplayNames(names);
     }
 
     public static TradingStatus of(EngineState state) {

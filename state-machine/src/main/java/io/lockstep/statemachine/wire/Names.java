@@ -1,6 +1,7 @@
 package io.lockstep.statemachine.wire;
 
 import io.lockstep.codecs.Decimals;
+import io.lockstep.codecs.DisplayNames;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.WideUnits;
 import io.lockstep.codecs.venue.InstrumentSpec;
@@ -11,10 +12,15 @@ import io.lockstep.statemachine.engine.ledger.LedgerAccount;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.strategy.Calculation;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /** What people call the things that have numbers, and their numbers as decimals: looked up in the engine's state. */
 public final class Names {
@@ -42,6 +48,30 @@ public final class Names {
                 ? ""
                 : "." + shard.positionSide().name().toLowerCase(Locale.ROOT);
         return name(shard.instrument()) + side + "#" + shard.account().accountId();
+    }
+
+    /** The names for people, of all shards. */
+    public DisplayNames forDisplay() {
+        final List<DisplayNames.Market> markets = new ArrayList<>();
+        for (int id = 0; id < state.shards().end(); id++) {
+            final Shard shard = state.shards().find(id);
+            if (shard != null) {
+                final Instrument instrument = shard.instrument();
+                markets.add(DisplayNames.Market.of(id, shard(id), instrument.baseAsset(), instrument.quoteAsset()));
+            }
+        }
+        return DisplayNames.of(markets);
+    }
+
+    /** As {@link #forDisplay}, with the owners that log entries name by their numbers. */
+    public DisplayNames forLogEntries() {
+        final Map<Integer, String> owners = new HashMap<>(Map.of(NONE, OwnedPosition.UNASSIGNED));
+        for (int id = 0; id < state.strategies().end(); id++) {
+            if (state.strategies().find(id) != null) {
+                owners.put(id, strategy(id));
+            }
+        }
+        return forDisplay().withOwners(owners);
     }
 
     public String strategy(int strategyId) {

@@ -17,11 +17,20 @@ public final class FirmRoutes {
     @Doc("One cell, as far as the edge has read its log")
     record CellOverview(String name, @JsonUnwrapped LogPoint point, Summary summary, CellBudget budget) {}
 
-    record CellList(List<CellOverview> data) {}
+    record CellList(
+            List<CellOverview> data,
+
+            @Doc("Whether this edge has the routes of a demo")
+            boolean isDemo) {}
 
     private record Source(Replica replica, Sections sections) {}
 
     private final Map<String, Source> cells = new LinkedHashMap<>();
+    private final boolean isDemo;
+
+    public FirmRoutes(boolean isDemo) {
+        this.isDemo = isDemo;
+    }
 
     public void add(String name, Replica replica, Sections sections) {
         cells.put(name, new Source(replica, sections));
@@ -33,9 +42,11 @@ public final class FirmRoutes {
                 .requires(Scope.READ)
                 .returns(
                         CellList.class,
-                        _ -> new CellList(cells.entrySet().stream()
-                                .map(cell -> overview(cell.getKey(), cell.getValue()))
-                                .toList())));
+                        _ -> new CellList(
+                                cells.entrySet().stream()
+                                        .map(cell -> overview(cell.getKey(), cell.getValue()))
+                                        .toList(),
+                                isDemo)));
     }
 
     private static CellOverview overview(String name, Source cell) {

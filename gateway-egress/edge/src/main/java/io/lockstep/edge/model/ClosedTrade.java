@@ -39,4 +39,10 @@ public record ClosedTrade(
         @Doc("The last exits, oldest first. GET /v1/orders/{order}/why explains each")
         List<TradeExit> exits,
 
-        @Doc("The strategy's tag for the entry") @Nullable String tag) {}
+        @Doc("The strategy's tag for the entry") @Nullable String tag,
+
+        @Doc("Value of its entries, in the settlement asset")
+        Decimal entryValue,
+
+        @Doc("Shared by the legs of one hedged trade") @Nullable
+        String hedgedTrade) {}

@@ -60,4 +60,13 @@ public record OpenTrade(
 
         @Doc("The latest partial exits") List<TradeExit> exits,
 
-        @Doc("The strategy's tag for the entry") @Nullable String tag) {}
+        @Doc("The strategy's tag for the entry") @Nullable String tag,
+
+        @Doc("Cost of the open quantity, in the settlement asset")
+        Decimal entryValue,
+
+        @Doc("Shared by the legs of one hedged trade") @Nullable
+        String hedgedTrade,
+
+        @Doc("Whether the other leg of a hedged position offsets it, within the tolerance")
+        boolean isHedged) {}

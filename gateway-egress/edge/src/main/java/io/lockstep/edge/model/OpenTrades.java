@@ -13,8 +13,10 @@ public record OpenTrades(
             @Doc("Sum of the losses if stopped; profits do not offset it")
             Decimal atRisk,
 
-            @Doc("Number of trades without working stops for their whole quantity. atRisk excludes them")
+            @Doc(
+                    "Number of trades that are neither hedged, nor have working stops for their whole quantity. atRisk excludes them")
             int unprotected,
 
-            @Doc("Entry value of those trades") Decimal unprotectedValue) {}
+            @Doc("Entry value of those trades; of a hedged position, only its imbalance")
+            Decimal unprotectedValue) {}
 }

@@ -31,7 +31,7 @@ public record Performance(
             @Doc("Accounts whose venue has not reported a balance")
             List<Integer> unconfirmed) {}
 
-    @Doc("The closed trades of one strategy with one tag")
+    @Doc("The closed trades of one strategy with one tag. A hedged position is one trade")
     public record Outcome(
             String strategy,
             @Doc("Empty for trades without a tag") String tag,

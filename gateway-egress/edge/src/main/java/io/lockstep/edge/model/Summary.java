@@ -9,6 +9,7 @@ import io.lockstep.statemachine.engine.strategy.StrategyState;
 import io.lockstep.statemachine.headline.Headline;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 @Doc("An overview of the cell")
@@ -38,7 +39,10 @@ public record Summary(
         Instant historySince,
 
         @Doc("Whether the cell survives the loss of any one machine. Absent without a deployment file") @Nullable
-        Redundancy redundancy) {
+        Redundancy redundancy,
+
+        @Doc("The names for people, by the identifiers of shards, instruments, accounts and limits")
+        Map<String, String> names) {
     public record Strategy(String name, StrategyState state) {}
 
     public record Restriction(String scope, TradingState state) {}

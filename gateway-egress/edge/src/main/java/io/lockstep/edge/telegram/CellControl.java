@@ -1,5 +1,7 @@
 package io.lockstep.edge.telegram;
 
+import io.lockstep.codecs.DisplayAmounts;
+import io.lockstep.codecs.DisplayNames;
 import io.lockstep.codecs.ShardName;
 import io.lockstep.codecs.venue.QuantityUnit;
 import io.lockstep.commands.CloseTrade;
@@ -27,10 +29,11 @@ import io.lockstep.statemachine.engine.strategy.StrategyState;
 import io.lockstep.statemachine.headline.HedgeLines;
 import io.lockstep.statemachine.headline.TradingStatus;
 import io.lockstep.statemachine.wire.EngineHost;
+import io.lockstep.statemachine.wire.Names;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -46,7 +49,7 @@ public final class CellControl {
         boolean matches(String word) {
             final String shard = open.shard();
             // BTCUSDT.usdm must not match the trades of other exchanges.
-            final boolean isQualified = word.contains(":");
+            final boolean isQualified = word.contains(":") || word.contains("/");
             return Stream.of("all", open.owner(), shard, shard.replaceFirst("#.*", ""), shard.replaceFirst("\\..*", ""))
                             .anyMatch(word::equalsIgnoreCase)
                     || (isQualified
@@ -58,6 +61,11 @@ public final class CellControl {
             return QuantityUnit.ofLabel(open.quantityAsset())
                             .text(new BigDecimal(open.quantity().text())) + " on " + open.shard() + " (" + open.owner()
                     + ")";
+        }
+
+        /** Equal for the legs of one hedged trade. */
+        Object identity() {
+            return Objects.requireNonNullElse(open.hedgedTrade(), open);
         }
 
         String pnl() {
@@ -133,11 +141,15 @@ public final class CellControl {
                 .filter(each -> !each.problems().isEmpty())
                 .ifPresent(each -> lines.addAll(each.lines()));
         lines.add("Open orders: " + summary.openOrders());
-        lines.add("Open trades: " + trades().count());
-        trades().forEach(trade -> lines.add(trade.text() + ", " + trade.stop() + trade.pnl()));
+        final List<Trade> trades = trades().toList();
+        lines.add("Open trades: "
+                + trades.stream().map(Trade::identity).distinct().count());
+        trades.stream()
+                .filter(trade -> trade.open().stop() != null || !trade.open().isHedged())
+                .forEach(trade -> lines.add(trade.text() + ", " + trade.stop() + trade.pnl()));
         lines.addAll(HedgeLines.of(List.of(), status.hedges()));
         status.warnings().forEach(warning -> lines.add("Warning: " + warning));
-        return String.join("\n", lines);
+        return status.displayNames().in(String.join("\n", lines));
     }
 
     String profit() {
@@ -154,20 +166,19 @@ public final class CellControl {
                         .collect(Collectors.joining());
     }
 
-    /** A hundredth of a coin such as BTC is too much to hide. */
     private static String rounded(Decimal amount, String asset) {
-        return asset.matches(".*USD.*|EUR") && amount.text().matches("-?[0-9.]+")
-                ? new BigDecimal(amount.text())
-                        .setScale(2, RoundingMode.HALF_UP)
-                        .toPlainString()
+        return amount.text().matches("-?[0-9.]+")
+                ? DisplayAmounts.of(new BigDecimal(amount.text()), asset)
                 : amount.text();
     }
 
     /** @param words a trade must match all of them */
     List<Action> close(List<String> words) {
+        final DisplayNames names = replica.ask(host -> new Names(host.state()).forDisplay());
         return trades().filter(trade -> words.stream().allMatch(trade::matches))
                 .map(trade -> action(
-                        "close " + trade.text() + " at market",
+                        "close " + names.in(trade.text()) + " at market"
+                                + (trade.open().hedgedTrade() == null ? "" : ", and with it the other leg"),
                         new CloseTrade(trade.open().shard(), trade.open().owner(), null, true)))
                 .toList();
     }

@@ -1,6 +1,7 @@
 package io.lockstep.edge.view;
 
 import com.fasterxml.jackson.core.type.TypeReference;
+import io.lockstep.codecs.LimitNames;
 import io.lockstep.edge.model.Balance;
 import io.lockstep.edge.model.CellBudget;
 import io.lockstep.edge.model.Change;
@@ -32,6 +33,7 @@ import io.lockstep.statemachine.headline.TradingStatus;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -182,6 +184,10 @@ public final class Sections {
     }
 
     public Summary summary(EngineState state) {
+        final TradingStatus status = TradingStatus.of(state);
+        final Map<String, String> names = new TreeMap<>(LimitNames.ALL);
+        names.put("GROSS_EXPOSURE_UNITS of a market", LimitNames.EXPOSURE_OF_MARKET);
+        names.putAll(status.displayNames().byIdentifier());
         return new Summary(
                 Badge.of(state, mode),
                 state.scopes().total().state(),
@@ -201,10 +207,11 @@ public final class Sections {
                 Risks.changes(state),
                 Accounts.leases(state),
                 members.latest(),
-                TradingStatus.of(state).headline(Badge.of(state, mode), members.blockedAccounts()),
+                status.headline(Badge.of(state, mode), members.blockedAccounts()),
                 state.scopes().allows(RiskLimit.SINGLE_OPERATOR),
                 history.since(),
-                redundancy.get());
+                redundancy.get(),
+                names);
     }
 
     public List<OpenTrade> openTrades(EngineState state) {

@@ -39,7 +39,10 @@ public final class TradeRecord {
             Execution entry,
             List<Execution> exits,
             List<Long> sums,
-            @Nullable String tag) {}
+            @Nullable String tag,
+            @Nullable HedgeRow hedge) {}
+
+    record HedgeRow(long id, long earlierLegsUnits, boolean hasLaterLeg) {}
 
     private final String shard;
     private final Instrument instrument;
@@ -53,6 +56,12 @@ public final class TradeRecord {
     private long entryValueUnits;
     private long exitValueUnits;
     private long chargesUnits;
+    /** Shared by the legs of one hedged trade; 0 for any other trade. */
+    private long hedgeId;
+    /** The PnL of the legs that have closed before this one. */
+    private long earlierLegsUnits;
+
+    private boolean hasLaterLeg;
 
     TradeRecord(String shard, Instrument instrument, String strategy, Execution entry, @Nullable String tag) {
         this.shard = shard;
@@ -71,6 +80,11 @@ public final class TradeRecord {
         entryValueUnits = row.sums.get(3);
         exitValueUnits = row.sums.get(4);
         chargesUnits = row.sums.get(5);
+        if (row.hedge != null) {
+            hedgeId = row.hedge.id;
+            earlierLegsUnits = row.hedge.earlierLegsUnits;
+            hasLaterLeg = row.hedge.hasLaterLeg;
+        }
     }
 
     Row row() {
@@ -81,7 +95,47 @@ public final class TradeRecord {
                 entry,
                 exits,
                 List.of(units, costUnits, enteredUnits, entryValueUnits, exitValueUnits, chargesUnits),
-                tag);
+                tag,
+                hedgeId == 0 ? null : new HedgeRow(hedgeId, earlierLegsUnits, hasLaterLeg));
+    }
+
+    /**
+     * Makes it a leg of a hedged trade.
+     *
+     * @param other the owner's open trade on the other leg. During a reversal, that still belongs to the previous trade
+     * @param newId for a trade of which this is the first leg
+     */
+    void joinHedge(@Nullable TradeRecord other, long newId) {
+        if (hedgeId == 0) {
+            final boolean offsets = other != null && Long.signum(other.units) != Long.signum(units);
+            hedgeId = other != null && offsets && other.hedgeId != 0 ? other.hedgeId : newId;
+            if (other != null && offsets) {
+                other.hedgeId = hedgeId;
+            }
+        }
+    }
+
+    boolean isLegOfSameTrade(TradeRecord other) {
+        return hedgeId != 0 && other.hedgeId == hedgeId && other.asset().equals(asset());
+    }
+
+    /** This leg has closed, so the other one completes the trade. */
+    void passResultTo(TradeRecord other) {
+        other.earlierLegsUnits += wholePnlUnits();
+        hasLaterLeg = true;
+    }
+
+    boolean hasLaterLeg() {
+        return hasLaterLeg;
+    }
+
+    long wholePnlUnits() {
+        return pnlUnits() + earlierLegsUnits;
+    }
+
+    @Nullable
+    String hedgedTrade() {
+        return hedgeId == 0 ? null : Long.toString(hedgeId);
     }
 
     /** Quantities have the sign of the position. */
@@ -201,6 +255,8 @@ public final class TradeRecord {
                 Decimal.percent(pnlUnits, entryValueUnits),
                 exits.getLast().reason,
                 exits(),
-                tag);
+                tag,
+                Decimal.money(Math.abs(entryValueUnits)),
+                hedgedTrade());
     }
 }

@@ -6,6 +6,7 @@ import io.lockstep.edge.model.OpenTrades;
 import io.lockstep.events.pnl.Pnl;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
@@ -39,13 +40,32 @@ record TradeRisk(Shard shard, OwnedPosition held, TradeRecord trade, List<Synthe
         int unprotected = 0;
         for (final TradeRisk each : trades) {
             final OptionalLong loss = each.lossIfStopped();
-            atRisk += Math.max(0, loss.orElse(0));
-            if (loss.isEmpty()) {
+            atRisk += each.unhedgedPart(Math.max(0, loss.orElse(0)));
+            if (loss.isEmpty() && !each.isHedged()) {
                 unprotected++;
-                unprotectedUnits += Math.abs(each.trade.costUnits());
+                unprotectedUnits += each.unhedgedPart(Math.abs(each.trade.costUnits()));
             }
         }
         return new OpenTrades.Risk(asset, Decimal.money(atRisk), unprotected, Decimal.money(unprotectedUnits));
+    }
+
+    private boolean isHedged() {
+        final HedgedPosition hedge = shard.owners().hedge(held.strategyId());
+        return hedge != null
+                && !hedge.first().isFlat()
+                && !hedge.second().isFlat()
+                && side() * hedge.imbalanceUnits() <= hedge.toleratedUnits();
+    }
+
+    /** The part of an amount that belongs to the quantity which no other leg offsets. */
+    private long unhedgedPart(long amountUnits) {
+        final HedgedPosition hedge = shard.owners().hedge(held.strategyId());
+        if (hedge == null || isHedged()) {
+            return hedge == null ? amountUnits : 0;
+        }
+        final long legUnits = Math.abs((hedge.first().shard() == shard ? hedge.first() : hedge.second()).units());
+        final long exposedUnits = Math.clamp(side() * hedge.imbalanceUnits(), 0, legUnits);
+        return legUnits == 0 ? 0 : Money.multiplyDivide(amountUnits, exposedUnits, legUnits);
     }
 
     private int side() {
@@ -119,6 +139,9 @@ record TradeRisk(Shard shard, OwnedPosition held, TradeRecord trade, List<Synthe
                 held.backstop().state(),
                 Decimal.optionalPrice(instrument, held.backstop().ticks()),
                 trade.exits(),
-                trade.tag());
+                trade.tag(),
+                Decimal.money(Math.abs(trade.costUnits())),
+                trade.hedgedTrade(),
+                isHedged());
     }
 }

@@ -31,11 +31,14 @@ final class TradeTotals {
     private final Map<Key, Row> rows = new LinkedHashMap<>();
 
     void add(TradeRecord trade) {
+        if (trade.hasLaterLeg()) {
+            return;
+        }
         final Key own = new Key(trade.strategy(), Objects.requireNonNullElse(trade.tag(), ""), trade.asset());
         final Key key = rows.size() < MAX_ROWS || own.tag.isEmpty() || rows.containsKey(own)
                 ? own
                 : new Key(own.strategy, "(others)", own.asset);
-        rows.merge(key, new Row(key, 1, trade.pnlUnits() > 0 ? 1 : 0, trade.pnlUnits()), Row::plus);
+        rows.merge(key, new Row(key, 1, trade.wholePnlUnits() > 0 ? 1 : 0, trade.wholePnlUnits()), Row::plus);
     }
 
     void clear() {

@@ -10,10 +10,12 @@ import io.lockstep.events.PositionUpdated;
 import io.lockstep.events.stream.EventContext;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.protection.OwnerStops;
 import io.lockstep.statemachine.engine.protection.Protection;
+import io.lockstep.statemachine.headline.HedgeFigures;
 import io.lockstep.statemachine.wire.Names;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -48,6 +50,7 @@ public final class Trades {
         closed.reset(context.position());
         Section.all(context.state().shards())
                 .forEach(shard -> of(context.state(), shard.shardId()).carryIn());
+        Section.all(context.state().shards()).forEach(shard -> joinHedges(context.state(), shard));
     }
 
     /** To be called during the entry, while the engine's state still shows why an order was sent. A fill precedes its position. */
@@ -57,18 +60,41 @@ public final class Trades {
         } else if (event instanceof PositionUpdated updated) {
             position = event.position();
             of(state, updated.shard().id()).onBooking(fill != null && fill.position() == position ? fill : null);
+            joinHedges(state, state.shards().get(updated.shard().id()));
             fill = null; // a write-off can follow in the same entry
         }
+    }
+
+    /** A hedged trade's id comes from its first leg, so a replay of the log gives the same one. */
+    private void joinHedges(EngineState state, Shard shard) {
+        of(state, shard.shardId()).open().forEach((ownerId, trade) -> {
+            final HedgedPosition hedge = shard.owners().hedge(ownerId);
+            if (hedge != null) {
+                final Shard other = (hedge.first().shard() == shard ? hedge.second() : hedge.first()).shard();
+                trade.joinHedge(
+                        of(state, other.shardId()).open().get(ownerId),
+                        (trade.entry().timeNs() * 31 + shard.shardId() + 1) * 31 + ownerId);
+            }
+        });
+    }
+
+    private void onClosed(TradeRecord trade) {
+        if (trade.hedgedTrade() != null) {
+            shards.values().stream()
+                    .flatMap(each -> each.open().values().stream())
+                    .filter(trade::isLegOfSameTrade)
+                    .findFirst()
+                    .ifPresent(trade::passResultTo);
+        }
+        closed.append(position, trade);
+        totals.add(trade);
     }
 
     private ShardTrades of(EngineState state, int shardId) {
         return shards.computeIfAbsent(shardId, id -> {
             final Shard shard = state.shards().get(id);
             instruments.put(shard.instrument().instrumentId(), shard.instrument());
-            return new ShardTrades(state, shard, trade -> {
-                closed.append(position, trade);
-                totals.add(trade);
-            });
+            return new ShardTrades(state, shard, this::onClosed);
         });
     }
 
@@ -94,6 +120,11 @@ public final class Trades {
                             new Holder(order.shard().shardId(), OwnerStops.ownerOf(order)), _ -> new ArrayList<>())
                     .add(order);
         }
+        // A position can become hedged without a fill, and a store of an earlier release has no hedged trades.
+        HedgeFigures.positions(state).forEach(each -> {
+            joinHedges(state, each.first().shard());
+            joinHedges(state, each.second().shard());
+        });
         final List<TradeRisk> trades = Stream.of(new Protection(state).stops())
                 .map(held -> new TradeRisk(
                         state.shards().get(held.shardId()),

@@ -1,9 +1,10 @@
 // @ts-check
 import { haltEverything } from './actions.js';
 import { Confirmation, openModal } from './dialogs.js';
-import { clock, scopeName, span } from './format.js';
+import { clock, span } from './format.js';
 import { html, render } from './lib.js';
 import { call, cell, changed, command, connect, explain, follow, forget, isOld, may, note, onChange, watch } from './live.js';
+import { nameOf, withNames } from './names.js';
 import { BY_KEY, findUsedFeatures, Icon, Navigation, present } from './navigation.js';
 import { Bell } from './notifications.js';
 import { Profit, State, today } from './parts.js';
@@ -99,9 +100,9 @@ function Headline() {
     return null;
   }
   const blocked = headline.strategies.filter((each) => each.canTrade !== 'YES' && (!each.isStopped || headline.canTrade === 'NO'));
-  return html`<section class="headline ${headline.alerts.length > 0 ? 'NO' : headline.canTrade}" aria-label="headline"><b>${headline.text}</b>
-    ${headline.alerts.map((text) => html`<span class="down" key=${text}>${text}</span>`)}
-    ${blocked.map((each) => html`<span key=${each.name}>${each.text}</span>`)}</section>`;
+  return html`<section class="headline ${headline.alerts.length > 0 ? 'NO' : headline.canTrade}" aria-label="headline"><b>${withNames(headline.text)}</b>
+    ${headline.alerts.map((text) => html`<span class="down" key=${text}>${withNames(text)}</span>`)}
+    ${blocked.map((each) => html`<span key=${each.name}>${withNames(each.text)}</span>`)}</section>`;
 }
 
 /** @param {{summary: Api<'Summary'>}} props */
@@ -126,7 +127,7 @@ function LostRedundancy() {
   const faults = cell.figures.summary?.data.redundancy?.problems.filter((each) => each.cause === 'FAULT') ?? [];
   return faults.length > 0 && !isOld() && html`<div class="banner care" role="status">
     <b>${faults.some((each) => each.endangersTrading) ? 'One more failure can stop trading.' : 'Redundancy is reduced.'}</b>
-    <span>${faults.map((each) => each.text).join('. ')}.</span><a href="#cluster">What to do</a></div>`;
+    <span>${faults.map((each) => withNames(each.text)).join('. ')}.</span><a href="#cluster">What to do</a></div>`;
 }
 
 function Halted() {
@@ -140,7 +141,7 @@ function Halted() {
   const resume = () => command('Resume trading', 'PUT', '/v1/trading-states', { state: 'ACTIVE' });
   return html`<div class="banner" role="status">
     <b>${isAll ? (isHalted ? 'All trading is halted.' : 'Trading is reduce-only.') : 'Trading is restricted:'}</b>
-    <span>${isAll ? (isHalted ? 'New orders are rejected, but positions can be closed.' : 'Orders that would increase a position are rejected.') : summary.restricted.map((each) => `${scopeName(each.scope)} is ${each.state === 'HALTED' ? 'halted' : 'reduce-only'}`).join('; ')}</span>
+    <span>${isAll ? (isHalted ? 'New orders are rejected, but positions can be closed.' : 'Orders that would increase a position are rejected.') : summary.restricted.map((each) => `${nameOf(each.scope)} is ${each.state === 'HALTED' ? 'halted' : 'reduce-only'}`).join('; ')}</span>
     ${waits ? html`<a href="#risk">Resumption is pending approval</a>` : isAll && may('risk') && html`<button onClick=${resume}>${summary.singleOperator ? 'Resume trading' : 'Request resumption'}</button>`}
   </div>`;
 }
@@ -204,17 +205,19 @@ function onKey(event) {
 
 /** @param {Api<'CurrentUser'>} me the user who has signed in */
 async function enter(me) {
-  cell.names = (await call('GET', '/v1/cells')).data?.data.map((each) => each.name) ?? [];
+  const { data: cells } = await call('GET', '/v1/cells');
+  cell.names = cells?.data.map((each) => each.name) ?? [];
+  cell.isDemo = cells?.isDemo ?? false;
   const wanted = new URLSearchParams(location.search).get('cell');
   cell.name = cell.names.length > 1 ? (cell.names.find((name) => name === wanted) ?? cell.names[0]) : '';
   cell.me = me;
   findUsedFeatures();
   connect();
   changed();
-  const demo = await call('GET', '/v1/demo');
-  cell.isDemo = demo.problem === undefined;
-  cell.demoMarket = demo.data?.market ?? '';
-  changed();
+  if (cell.isDemo) {
+    cell.demoMarket = (await call('GET', '/v1/demo')).data?.market ?? '';
+    changed();
+  }
 }
 
 async function start() {

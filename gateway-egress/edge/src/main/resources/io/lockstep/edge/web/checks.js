@@ -1,5 +1,5 @@
 // @ts-check
-import { label } from './format.js';
+import { amount, label } from './format.js';
 import { html } from './lib.js';
 import { readable } from './units.js';
 
@@ -41,15 +41,20 @@ const CHECKS = {
   FIRM_EXPOSURE: ['Exposure, against the firm budget', 'at most'],
 };
 
+/** @param {string} text */
+const rounded = (text) => text.replace(/^[1-9]\d*\.\d{5,}/, (number) => amount(number));
+
 /** @param {{checks: (Api<'OrderCheckStep'> | Api<'StoryChecked'>)[]}} props */
 export function CheckList({ checks }) {
   // Several scopes repeat a check, often with the same numbers.
   const distinct = new Map(checks.map((each) => [`${each.check} ${each.observed} ${each.allowed}`, each]));
   return html`<ul class="checks">${[...distinct.values()].map((each) => {
     const [name, relation] = CHECKS[each.check] ?? [label(each.check), 'limit'];
-    const allowed = each.allowed === 'any' ? 'no limit' : readable(each.allowed);
     const passed = 'passed' in each ? each.passed : each.isPassed;
+    // A failed check stays exact, because rounding could make its two amounts equal.
+    const shown = passed ? (/** @type {string} */ text) => rounded(readable(text)) : readable;
+    const allowed = each.allowed === 'any' ? 'no limit' : shown(each.allowed);
     return html`<li class=${passed ? '' : 'down'}><span>${passed ? '✓' : '✗'} ${name}</span>
-      ${relation && each.observed && each.allowed !== 'yes' && html`<small>${readable(each.observed)}, ${allowed === 'no limit' ? allowed : `${relation} ${allowed}`}</small>`}</li>`;
+      ${relation && each.observed && each.allowed !== 'yes' && html`<small>${shown(each.observed)}, ${allowed === 'no limit' ? allowed : `${relation} ${allowed}`}</small>`}</li>`;
   })}</ul>`;
 }

@@ -1,6 +1,7 @@
 // @ts-check
 import { amount, clock, signed } from './format.js';
 import { Component, html } from './lib.js';
+import { cell } from './live.js';
 import { Choice, Fetched, Panel } from './parts.js';
 
 /** @type {Record<string, string>} the bars that cover each time range */
@@ -25,6 +26,9 @@ export function PnlChart({ asset, valueAsset }) {
       <${Curve} points=${points} label=${title} isLevel=${isValue} />
     <//>`;
   };
+  if (!isValue && !cell.figures.summary?.data.profit.some((each) => each.asset === asset)) {
+    return show([], undefined); // the edge has no curve before the first trade
+  }
   return html`<${Fetched} path="/v1/${isValue ? 'account-value' : 'profit'}/${encodeURIComponent(isValue ? valueAsset : asset)}?${RANGES[view.range]}" every=${3000} show=${show} />`;
 }
 

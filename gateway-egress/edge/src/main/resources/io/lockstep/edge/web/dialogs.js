@@ -6,7 +6,8 @@ import { changed } from './live.js';
 export const openModal = (box) => box && !box.open && box.showModal();
 
 /**
- * @typedef {{label: string, value: string, presets: [string, string][]}} Field each preset is a button's label and its value
+ * @typedef {{label: string, value: string, presets: [string, string][], preview?: (value: string) => string}} Field
+ * each preset is a button's label and its value, and the preview says what the typed value would do
  * @type {{title: string, text: string, action: string, field?: Field, resolve: (isConfirmed: boolean) => void} | null}
  */
 let question = null;
@@ -49,7 +50,8 @@ function Input({ field }) {
   };
   return html`<form class="ticket" onSubmit=${submit}><label>${field.label}
       <input name="answer" inputmode="decimal" autocomplete="off" autofocus value=${field.value} onInput=${(/** @type {FieldEvent} */ event) => set(event.target.value)} /></label>
-    <div class="choice">${field.presets.map(([label, value]) => html`<button type="button" aria-pressed=${value === field.value} onClick=${() => set(value)}>${label}</button>`)}</div></form>`;
+    <div class="choice">${field.presets.map(([label, value]) => html`<button type="button" aria-pressed=${value === field.value} onClick=${() => set(value)}>${label}</button>`)}</div>
+    ${field.preview && html`<p role="status">${field.preview(field.value)}</p>`}</form>`;
 }
 
 export function Confirmation() {

@@ -42,7 +42,14 @@ export function amount(text, digits = 2) {
 }
 
 /**
- * The same with a plus where it is more than nothing.
+ * Cash to the cent. A hundredth of a coin such as BTC is too much to hide, so a coin keeps its decimals.
+ * @param {string | undefined} text
+ * @param {string} asset
+ */
+export const money = (text, asset) => (/USD|^EUR$/.test(asset) ? amount(text) : exact(text?.replace(/(\.\d*?)0+$/, '$1').replace(/\.$/, '')));
+
+/**
+ * An amount with a plus where it is more than nothing.
  * @param {string | undefined} text
  * @param {number} [digits]
  */
@@ -162,17 +169,11 @@ export function words(name) {
  */
 export const dateTime = (moment) => new Date(moment).toLocaleString([], { dateStyle: 'medium', timeStyle: 'medium', hourCycle: 'h23' });
 
-/** @param {string} shard such as BTCUSDT.spot#0 */
-export const marketOf = (shard) => shard.slice(0, shard.lastIndexOf('#'));
-
 /** @param {string} shard */
 export const accountOf = (shard) => shard.slice(shard.lastIndexOf('#') + 1);
-
-/** @param {string} scope a shard is shown as market and account; other scopes stay as they are */
-export const scopeName = (scope) => scope.replace(/#(\d+)$/, ', account $1');
 
 /** @param {string} strategy */
 export const sourceOf = (strategy) => (strategy === 'by hand' ? 'Manual' : strategy);
 
-/** @param {string} name such as halfSpreadPpm or DAILY_LOSS_UNITS @returns {string} in words, without the unit */
+/** @param {string} name such as halfSpreadPpm @returns {string} in words, without the unit */
 export const label = (name) => words(name.replace(/(?<=[a-z])(?=[A-Z])/g, '_').replace(/_(lots|units|ticks|ns|ppm|ppb|bp)$/i, ''));

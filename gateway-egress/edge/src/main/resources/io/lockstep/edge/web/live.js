@@ -1,7 +1,8 @@
 // @ts-check
 // The cell's state, kept up to date by the stream, and the functions that send commands.
 import { confirmed } from './dialogs.js';
-import { exact, isNumber, product, scopeName, words } from './format.js';
+import { exact, isNumber, product, words } from './format.js';
+import { nameOf, setNames, withNames } from './names.js';
 import { inPlainUnit, isUnlimited, readable, withUnit } from './units.js';
 
 /**
@@ -220,6 +221,9 @@ function onMessage(message) {
       Object.assign(cell.events, { [message.channel]: [...added, ...cell.events[message.channel]].slice(0, KEPT) });
     }
   } else if ('data' in message) {
+    if (message.channel === 'summary') {
+      setNames(/** @type {Api<'Summary'>} */ (message.data).names);
+    }
     Object.assign(cell.figures, { [message.channel]: message });
   }
 }
@@ -228,7 +232,7 @@ function onMessage(message) {
 function reportIfUnfilled(order) {
   const isPlain = order.strategy === 'by hand' && ['MARKET', 'LIMIT'].includes(order.type ?? '');
   if (isPlain && ['REJECTED', 'EXPIRED', 'NOT_SENT'].includes(order.state) && !ended.has(order.id)) {
-    const terms = `${words(order.side)} ${inCoins(order.quantity, order.shard)} on ${scopeName(order.shard)}, filled ${inCoins(order.filled, order.shard)}`;
+    const terms = `${words(order.side)} ${inCoins(order.quantity, order.shard)} on ${nameOf(order.shard)}, filled ${inCoins(order.filled, order.shard)}`;
     noteUntilDismissed('bad', `Order ${order.id}: ${words(order.state).toLowerCase()}`, order.why ? `${terms}: ${order.why}.` : `${terms}.`);
   }
 }
@@ -334,7 +338,7 @@ export function forget(id) {
 }
 
 /** @param {Problem} problem @returns {string} its detail and its remedy, as sentences */
-export const explain = ({ detail, remedy }) => `${detail}. ${remedy}`;
+export const explain = ({ detail, remedy }) => withNames(`${detail}. ${remedy}`);
 
 /** @type {Set<string>} the commands that await their response */
 const inFlight = new Set();
@@ -386,3 +390,8 @@ const OLD_AFTER_MS = 5000;
 
 /** Whether the figures may no longer be true, because the edge or the log is silent. */
 export const isOld = () => cell.link !== 'live' || (cell.figures.summary?.lagMillis ?? 0) > OLD_AFTER_MS;
+
+const BACKSTOP_ATTEMPT = 65535;
+
+/** @param {Api<'Order'>} order */
+export const isBackstop = (order) => order.attempts.some((each) => each.number === BACKSTOP_ATTEMPT);

@@ -91,7 +91,7 @@ export async function findUsedFeatures() {
   if (!cell.me || document.hidden) {
     return;
   }
-  await Promise.all(/** @type {const} */ (['bots', 'shadows', 'hooks']).map(async (id) => {
+  await Promise.all(/** @type {const} */ (['shadows', 'hooks']).map(async (id) => {
     const { data } = await call('GET', `/v1/${id}`);
     view.isUsed[id] = data ? data.data.length > 0 : view.isUsed[id];
   }));

@@ -1,8 +1,9 @@
 // @ts-check
 import { confirmed } from './dialogs.js';
-import { accountOf, clock, exact, marketOf, percent, sign, signed, sourceOf, span, words } from './format.js';
+import { clock, exact, money, percent, sign, signed, sourceOf, span, words } from './format.js';
 import { Component, html } from './lib.js';
 import { call, cell, changed, explain, inCoins, isOld } from './live.js';
+import { nameOf, withNames } from './names.js';
 import { forApi, inPlainUnit, isUnlimited, readable } from './units.js';
 
 /**
@@ -130,14 +131,14 @@ export function Happened({ items, most = 12 }) {
 /** @param {{fills: Api<'Fill'>[], isOneMarket?: boolean}} props */
 export function Fills({ fills, isOneMarket = false }) {
   return html`<div class="scroll" tabindex="0"><table class="fills">
-    <thead><tr><th>Time</th>${!isOneMarket && html`<th>Market</th>`}<th class="wide">Account</th><th>Side</th><th class="num">Quantity</th><th class="num">Price</th>
+    <thead><tr><th>Time</th>${!isOneMarket && html`<th>Market</th>`}<th>Side</th><th class="num">Quantity</th><th class="num">Price</th>
       <th class="num wide">Fee</th><th class="wide">Source</th></tr></thead>
     <tbody>${fills.map(
       (fill) => html`<tr key=${`${fill.shard}/${fill.order}/${fill.trade}`}>
         <td><a class="quiet" href="#why/${fill.order}" title="Explain order ${fill.order}">${clock(fill.time)}</a></td>
-        ${!isOneMarket && html`<td class="wrap">${marketOf(fill.shard)}</td>`}<td class="wide">${accountOf(fill.shard)}</td><td><${Side} side=${fill.side} /></td>
+        ${!isOneMarket && html`<td class="wrap">${nameOf(fill.shard)}</td>`}<td><${Side} side=${fill.side} /></td>
         <td class="num">${inCoins(fill.quantity, fill.shard)}</td><td class="num">${exact(fill.price)}</td>
-        <td class="num wide">${exact(fill.fee)} <small>${fill.feeAsset}</small></td><td class="wide dim">${sourceOf(fill.strategy)}</td>
+        <td class="num wide">${money(fill.fee, fill.feeAsset)} <small>${fill.feeAsset}</small></td><td class="wide dim">${sourceOf(fill.strategy)}</td>
       </tr>`,
     )}</tbody>
   </table></div>`;
@@ -215,7 +216,7 @@ export function Switch({ label, value, hint, mayEdit, onSave }) {
 
 /** The list is reversed in CSS, which keeps it scrolled to its newest line. @param {{lines?: (Api<'BotLogLine'> | Api<'StrategyDetailsLine'>)[]}} props */
 export const LogLines = ({ lines }) => html`<div class="log" tabindex="0"><div>${lines?.map(
-  (line) => html`<p><time>${clock('time' in line ? line.time : line.timeMicros / 1000)}</time><span>${line.text}</span></p>`)}</div></div>`;
+  (line) => html`<p><time>${clock('time' in line ? line.time : line.timeMicros / 1000)}</time><span>${withNames(line.text)}</span></p>`)}</div></div>`;
 
 /**
  * One of a few, chosen by a click.

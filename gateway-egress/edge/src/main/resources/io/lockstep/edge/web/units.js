@@ -1,6 +1,7 @@
 // @ts-check
 // The API's units and sentinel values, as a trader reads them.
 import { isNumber, label } from './format.js';
+import { withNames } from './names.js';
 
 /** The engine's stand-ins for no limit: 2^60, 2^61 − 1 and 2^63 − 1 of its units. The last may be cut to whole lots. */
 const UNLIMITED = /^(1152921504606846976|2305843009213693951|92233720368\d*)0*$/;
@@ -44,13 +45,13 @@ export function withUnit(value, unit) {
 /** A bare number is in the unit beside its field, which the API would not assume. @param {string} typed @param {string} shownUnit */
 export const forApi = (typed, shownUnit) => (/^-?[\d.]+$/.test(typed) && /^(%|s|min|h|d)$/.test(shownUnit) ? typed + shownUnit : typed);
 
-/** Rewrites the values and the names of limits in a sentence from the API. @param {string} text */
-export const readable = (text) =>
+/** Rewrites the values and the identifiers in a sentence from the API. @param {string} text */
+export const readable = (text) => withNames(
   text
     .replace(/(\d[\d.]{9,}\d)( contracts of [\d.]+)?( \d*[A-Z][A-Z\d]*\b| lots)?/g, (all, value) => (isUnlimited(value) ? 'no limit' : all))
     .replace(/no limit \(no limit\)/g, 'no limit')
     .replace(/(?<![\w.])(\d+(?:\.\d+)?) (ppm|ppb|bp)\b/g, (_, value, unit) => withUnit(value, unit))
     .replace(/(?<![\w.])(\d{4,}) ms\b/g, (_, value) => withUnit(value, 'ms'))
-    .replace(/\b([A-Z_]+)((?: (?:→|is|none\b|[01]\b))+)/g, (all, name, values) => (SWITCH_LIMITS.has(name) ? label(name) + values.replace(/none|0/g, 'off').replaceAll('1', 'on') : all))
-    .replace(/^anomaly (STRATEGY_FAULT|BOT_OFFLINE) (\S+) order 0 \d+ \d+$/, (_, kind, shard) => `${label(kind)} on ${shard}`)
-    .replace(/\b[A-Z_]+_(LOTS|UNITS|NS|PPM|PER_WINDOW|OWNERS)\b/g, (name) => label(name));
+    .replace(/\b([A-Z_]+)((?: (?:→|is|none\b|[01]\b))+)/g, (all, name, values) => (SWITCH_LIMITS.has(name) ? name + values.replace(/none|0/g, 'off').replaceAll('1', 'on') : all))
+    .replace(/^anomaly (STRATEGY_FAULT|BOT_OFFLINE) (\S+) order 0 \d+ \d+$/, (_, kind, shard) => `${label(kind)} on ${shard}`),
+);

@@ -1,5 +1,6 @@
 package io.lockstep.commands.cell;
 
+import io.lockstep.codecs.DisplayNames;
 import io.lockstep.codecs.ShardName;
 import io.lockstep.codecs.TargetDigest;
 import io.lockstep.codecs.Unit;
@@ -99,25 +100,42 @@ public record Directory(
     }
 
     /** @throws InvalidCommandException that lists the existing shards */
-    public Shard shard(String nameOrNumber) {
-        final List<Shard> named = nameOrNumber.chars().allMatch(Character::isDigit)
+    public Shard shard(String pairOrNumber) {
+        final List<Shard> named = pairOrNumber.chars().allMatch(Character::isDigit)
                 ? List.of()
-                : ShardName.select(nameOrNumber, shards, Shard::name);
-        final List<String> names = named.stream().map(Shard::name).distinct().toList();
-        if (names.size() > 1) {
+                : ShardName.select(pairOrNumber, shards, Shard::name);
+        if (named.stream().map(Shard::name).distinct().count() > 1) {
             throw new InvalidCommandException(
                     Kind.INVALID_VALUE,
                     "shard",
-                    "shard \"" + nameOrNumber + "\" is ambiguous",
-                    "Use one of " + names + ".");
+                    "shard \"" + pairOrNumber + "\" is ambiguous",
+                    "Use one of " + named.stream().map(this::typedName).toList() + ".");
         }
-        return !named.isEmpty()
-                ? named.getFirst()
-                : find(Kind.INVALID_VALUE, "shard", nameOrNumber, shards, Shard::name, Shard::id);
+        return named.stream()
+                .findFirst()
+                .or(() -> shards.stream()
+                        .filter(each -> Integer.toString(each.id()).equals(pairOrNumber))
+                        .findFirst())
+                .orElseGet(() -> find(Kind.INVALID_VALUE, "shard", pairOrNumber, shards, this::typedName, Shard::id));
+    }
+
+    /** A name that selects only this shard, with the account's number only if another account has the same market. */
+    private String typedName(Shard shard) {
+        final boolean isShared = shards.stream()
+                .anyMatch(other -> other.id() != shard.id() && other.instrumentId() == shard.instrumentId());
+        return ShardName.typed(shard.name(), isShared);
+    }
+
+    public List<DisplayNames.Market> markets() {
+        return shards.stream()
+                .map(each -> DisplayNames.Market.of(
+                        each.id(), each.name(), each.baseAsset(), each.prices().symbol()))
+                .toList();
     }
 
     public Shard shard(int id) {
-        return shard(Integer.toString(id));
+        final Shard found = findShard(id);
+        return found == null ? shard(Integer.toString(id)) : found;
     }
 
     /** A text that {@link #strategy} resolves to this number, even if names repeat or are numbers themselves. */

@@ -44,6 +44,9 @@ public record Deployment(
         @Nullable Mode mode,
         boolean isCompact,
         List<DeployedProcess> processes) {
+    /** Beside the deployment file. {@code apply} writes it, with the instruments, shards and strategies of the section {@code trading}. */
+    public static final String DERIVED_FILE = "derived.conf";
+
     public static final String SECTION = "deployment";
 
     /** The name of the JVM that several processes of a compact deployment share, and the command that starts it. */
@@ -128,7 +131,7 @@ public record Deployment(
 
     /** Whether it is a dry run on generated prices. */
     public boolean isSynthetic() {
-        return mode == Mode.PAPER && ConfigFiles.loadPartly("trading", file).getBoolean("synthetic");
+        return new PriceSource(this).isSynthetic();
     }
 
     /** Describes a mode for this deployment. */

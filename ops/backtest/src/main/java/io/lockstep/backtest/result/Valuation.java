@@ -9,6 +9,7 @@ import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.ledger.Position;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.portfolio.ShardOwners;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -158,6 +159,11 @@ final class Valuation implements Marks {
     public double convertedMid(int shardId) {
         final Part part = byShard.get(shardId);
         return (double) part.book.twiceMidTicks() * (part.rate == null ? 1 : part.rate.twiceMidTicks());
+    }
+
+    @Override
+    public ShardOwners owners(int shardId) {
+        return engine.shards().get(shardId).owners();
     }
 
     @Override

@@ -33,7 +33,8 @@ final class ReportFolderTest {
 
         assertThat(page.replaceAll("base64,[^\"]+", ""))
                 .contains("market-maker on BTCUSDT", "Profit over time", "--set '&lt;script&gt;\"&amp;'")
-                .contains("BTCUSDT perpetual, 1 s", "\"candles\":[[1700000000,", "Results by exit reason")
+                .contains("BTCUSDT perpetual, 1 s", "\"candles\":[[1700000000,")
+                .doesNotContain("Results by exit reason") // it would have one row
                 .doesNotContain("<script>", "http:", "https:", "src=", "NaN");
         assertThat(page).as("the chart library").containsPattern("base64,[^\"]{100000}");
         assertThat(Files.readAllLines(folder.resolve("trades.csv")))

@@ -101,8 +101,7 @@ final class Runner implements WorkLoop.Worker {
 
     private String warnings() {
         return problem
-                + supervisor.states().stream()
-                        .filter(bot -> bot.state() == BotInfo.State.BACKOFF)
+                + supervisor.failing().stream()
                         .map(bot ->
                                 "\n" + bot.name() + " failed (" + bot.failure() + "): see lockstep logs " + bot.name())
                         .collect(Collectors.joining());

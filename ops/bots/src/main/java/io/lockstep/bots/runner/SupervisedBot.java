@@ -18,6 +18,7 @@ final class SupervisedBot implements ProcessSupervisor.Child {
     static final long STOP_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
 
     private static final int MAX_FAILURE_LENGTH = 200;
+    private static final long RECENT_FAILURE_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final ProcessSupervisor supervisor = new ProcessSupervisor(this, Duration.ofMinutes(1));
     private final String name;
@@ -33,6 +34,7 @@ final class SupervisedBot implements ProcessSupervisor.Child {
 
     private int restarts;
     private @Nullable String failure;
+    private long failedNs;
 
     SupervisedBot(String name, Function<Assignments.Bot, Child> launcher, Consumer<String> log) {
         this.name = name;
@@ -89,6 +91,7 @@ final class SupervisedBot implements ProcessSupervisor.Child {
         } else {
             final String exit = String.valueOf(Objects.requireNonNull(child).exit());
             restarts++;
+            failedNs = System.nanoTime();
             failure = exit.substring(0, Math.min(MAX_FAILURE_LENGTH, exit.length()));
             // The bot's own error is already in the log.
             log.accept("failed: " + exit.replaceFirst("^(exit code \\d+): .*", "$1") + "; restarting in "
@@ -103,6 +106,13 @@ final class SupervisedBot implements ProcessSupervisor.Child {
             return current == null ? State.STOPPED : State.BACKOFF;
         }
         return isStopping ? State.STOPPING : child.isRunning() ? State.RUNNING : State.STARTING;
+    }
+
+    /** A bot that keeps crashing is starting or running for most of the time, so a recent failure counts too. */
+    boolean isFailing() {
+        return failure != null
+                && state() != State.STOPPED
+                && (state() != State.RUNNING || System.nanoTime() - failedNs < RECENT_FAILURE_NS);
     }
 
     RunnerReport.Bot report(List<BotLogLine> lines) {

@@ -64,6 +64,13 @@ final class Supervisor {
                 .toList();
     }
 
+    synchronized List<RunnerReport.Bot> failing() {
+        return entries.values().stream()
+                .filter(entry -> entry.bot().isFailing())
+                .map(entry -> entry.bot().report(List.of()))
+                .toList();
+    }
+
     /** The bots' states with new log lines. The bots take turns to go first, so that none can crowd out the others' lines. */
     synchronized List<RunnerReport.Bot> report() {
         final List<RunnerReport.Bot> bots = new ArrayList<>();

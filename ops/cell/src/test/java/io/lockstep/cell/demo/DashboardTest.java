@@ -270,8 +270,10 @@ final class DashboardTest {
     /** After all that was killed: on the screen, in the API, in the ledger and in the venue's own books. */
     private void shouldNameOneProfitEverywhere(Dashboard you) throws IOException {
         you.go("ledger");
-        you.awaitText("Balanced");
+        you.awaitText("Advanced: the trial balance");
         you.look("ledger");
+        you.ask("document.querySelector('details.advanced').open = true");
+        you.awaitText("Balanced");
         halt(you);
         you.go("overview");
         you.await("import('/live.js').then(({ cell }) => cell.figures.summary.data.openOrders === 0)");

@@ -13,6 +13,7 @@ import java.util.List;
 final class TraderTasks {
     private static final Path SCREENSHOTS =
             Path.of(System.getProperty("lockstep.root", "../.."), "ops/cell/target/screenshots");
+    private static final String MARKET = "BTC/USDT perpetual at Binance";
     private static final String MANUAL_ORDERS = api("orders?strategy=by%20hand&limit=1000");
     private static final String OPEN_ORDERS = "section[aria-label=\"Open orders\"]";
     private static final String POSITION = api("positions") + ".then((all) => Number(all[1].quantity))";
@@ -88,8 +89,8 @@ final class TraderTasks {
 
     private void openTicket(String type) throws IOException {
         you.go("market");
-        you.click("BTCUSDT.usdm");
-        you.await("document.querySelector('section[aria-label=\"BTCUSDT.usdm\"] canvas')");
+        you.click(MARKET);
+        you.await("document.querySelector('section[aria-label=\"" + MARKET + "\"] canvas')");
         you.fill("type", type);
     }
 
@@ -120,11 +121,13 @@ final class TraderTasks {
 
     void shouldCloseThePosition() throws IOException {
         you.go("overview");
-        final String close = "document.querySelector('button[aria-label=\"Close position BTCUSDT.usdm#1\"]:enabled')";
-        you.await(close + " && document.querySelector('.curve')");
+        you.await("document.querySelector('.curve')");
         look("overview");
+        you.go("market");
+        final String close = "document.querySelector('button[aria-label=\"Close position " + MARKET + "\"]:enabled')";
+        you.await(close);
         you.ask(close + ".click()");
-        you.confirm("Close the position in BTCUSDT.usdm, account 1?");
+        you.confirm("Close the position in " + MARKET);
         you.await(POSITION + ".then((quantity) => quantity === 0)");
     }
 
@@ -140,7 +143,7 @@ final class TraderTasks {
         you.fill("quantity", "0.003");
         you.fill("price", priceTimes("0.996"));
         send();
-        you.await("/Order \\d+: expired\\s+Buy 0.003 on BTCUSDT.usdm/"
+        you.await("/Order \\d+: expired\\s+Buy 0.003 on BTC.USDT perpetual/"
                 + ".test(document.querySelector('.note.bad')?.innerText)");
         you.fill("timeInForce", "GTC");
         dismissNotifications();
@@ -188,7 +191,8 @@ final class TraderTasks {
 
     void shouldManageATrade() throws IOException {
         final String row =
-                "[...document.querySelectorAll('[aria-label=\"Open trades\"] tr')].find((each) => each.textContent.startsWith('BTCUSDT.usdm'))";
+                "[...document.querySelectorAll('[aria-label=\"Open trades\"] tr')].find((each) => each.textContent.startsWith('"
+                        + MARKET + "'))";
         final String trade = api("trades") + ".then((all) => all.open.find((each) => each.instrument === 1))";
         openBracket();
         you.go("trades");
@@ -198,12 +202,12 @@ final class TraderTasks {
         final String stop = priceTimes("0.99");
         you.fill("answer", stop);
         look("move-stop");
-        you.confirm("Stop for BTCUSDT.usdm");
+        you.confirm("Stop for " + MARKET);
         you.await(trade + ".then((open) => Number(open.stop) === " + stop + ")");
         final String close = row + ".querySelector('.buttons button:last-child').click()";
         you.ask(close);
         you.click("Half");
-        you.confirm("Close BTCUSDT.usdm");
+        you.confirm("Close " + MARKET);
         you.await(row + "?.textContent.includes('Long 0.005')");
         assertThat(you.ask(trade + ".then((open) => [open.stopState, Number(open.stop), Boolean(open.target)])"))
                 .isEqualTo("ARMED," + stop + ",true");
@@ -215,7 +219,7 @@ final class TraderTasks {
         }
         look("half-closed");
         you.ask(close);
-        you.confirm("Close BTCUSDT.usdm");
+        you.confirm("Close " + MARKET);
         you.await(trade + ".then((open) => !open)");
         shouldExplainTheClosedTrade();
     }
@@ -271,8 +275,8 @@ final class TraderTasks {
         you.awaitText("Enter a duration");
         you.fill("amount", "0.002s");
         you.click("Add limit");
-        you.await("document.querySelector('button[aria-label=\"Duplicate window of account " + (width > 1000 ? 0 : 1)
-                + ": 0.002 s\"]')");
+        you.await("document.querySelector('button[aria-label=\"duplicate-window of Binance "
+                + (width > 1000 ? "spot" : "futures") + " account: 0.002 s\"]')");
         look("risk");
     }
 

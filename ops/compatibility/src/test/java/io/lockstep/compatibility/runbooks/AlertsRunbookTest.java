@@ -64,7 +64,7 @@ final class AlertsRunbookTest {
     private void limitLosses(PackagedCell cell) throws Exception {
         cell.run(page.command("limit DAILY_LOSS"));
         cell.run(page.command("exit", "NAME", "maker-btc-spot"));
-        cell.awaitOutput(page.command("show"), "(?s)maker-btc-spot[^\n]*STOPPED.*DAILY_LOSS_UNITS +500");
+        cell.awaitOutput(page.command("show"), "(?s)maker-btc-spot[^\n]*STOPPED.*daily-loss +500");
     }
 
     private void keepAStopAndClose(PackagedCell cell) throws Exception {

@@ -44,7 +44,7 @@ final class CrashLoopRunbookTest {
             cell.run(page.command("--position", "4379168", position.group(1)));
             page.assertAllUsedExcept();
 
-            cell.awaitOutput("lockstep command show", "(?s)LOG_LOSS.*account 1 [^\n]*holdings compared");
+            cell.awaitOutput("lockstep command show", "(?s)LOG_LOSS.*futures account [^\n]*holdings compared");
             cell.awaitOutput("lockstep command show", "stop 58000.* ARMED; backstop 57420");
             cell.run("lockstep command --set principal=operator-2 approve " + cell.request("lockstep command unkill"));
             cell.awaitTrading();

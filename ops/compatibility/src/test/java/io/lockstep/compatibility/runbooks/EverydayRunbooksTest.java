@@ -51,7 +51,7 @@ final class EverydayRunbooksTest {
     private static void tightenALimit(PackagedCell cell) throws IOException {
         cell.configure("cell.btc.max-position = 0.25");
         assertThat(cell.run("lockstep command apply --dry-run")).contains("→ 0.25", "2 change(s)");
-        assertThat(cell.attempt("lockstep doctor").output()).containsPattern("not applied: .*MAX_POSITION_LOTS");
+        assertThat(cell.attempt("lockstep doctor").output()).containsPattern("not applied: .*max-position");
         cell.run("lockstep command apply");
         assertThat(cell.attempt("lockstep doctor").output()).contains("OK    limits");
     }

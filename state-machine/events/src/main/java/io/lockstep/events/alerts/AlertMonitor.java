@@ -1,5 +1,6 @@
 package io.lockstep.events.alerts;
 
+import io.lockstep.codecs.DisplayNames;
 import io.lockstep.events.Anomaly;
 import io.lockstep.events.ChangeResolved;
 import io.lockstep.events.Cursor;
@@ -69,6 +70,7 @@ public final class AlertMonitor implements EventListener {
     private @Nullable Alert finishedDay;
     private long checkedSecond;
     private boolean hasGap;
+    private String openPositionsInLog = "";
     private volatile String openPositions = "";
     private volatile List<String> members = List.of();
     private volatile List<Alert> external = List.of();
@@ -166,8 +168,16 @@ public final class AlertMonitor implements EventListener {
         }
         if (isNewSecond || entryEvents.stream().anyMatch(Notice.class::isInstance)) {
             tracker.update(now, conditions(), outcomes(), notifications);
-            openPositions =
+            final String positions =
                     rules().risks().positions(rules().context().state().scopes().total(), false);
+            if (!positions.equals(openPositionsInLog)) {
+                openPositionsInLog = positions;
+                openPositions = rules().context().names().forDisplay().in(positions);
+            }
+        }
+        if (!notifications.isEmpty()) {
+            final DisplayNames names = rules().context().names().forDisplay();
+            notifications.replaceAll(each -> each.in(names));
         }
         sink.accept(notifications, () -> state(position, now));
     }

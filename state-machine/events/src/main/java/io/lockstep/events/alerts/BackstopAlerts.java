@@ -38,7 +38,7 @@ final class BackstopAlerts {
                                 "account-" + id,
                                 Severity.WARNING,
                                 labels.of(Scope.ACCOUNT, id),
-                                "The live account " + id + " has no backstops",
+                                "Account " + id + " trades live without backstops",
                                 "No stop works while the cell is down. Set cell.backstop = \"1%\", and run \"lockstep apply\": see ops/docs/trading/backstops.md."))
                 .toList();
     }

@@ -1,5 +1,6 @@
 package io.lockstep.events.alerts;
 
+import io.lockstep.codecs.DisplayAmounts;
 import io.lockstep.codecs.venue.QuantityUnit;
 import io.lockstep.events.Anomaly;
 import io.lockstep.events.DifferenceFound;
@@ -46,10 +47,13 @@ final class EventAlerts {
                 labels.of(
                         labels.shards(Scope.SHARD, fill.shard().id()),
                         slot -> strategy != null && slot.strategyId() == strategy.id()),
-                (fill.side() == Side.BUY ? "Bought " : "Sold ") + unit.shortText(plain(fill.quantity())) + " "
-                        + fill.shard().name() + " at " + plain(fill.price()),
-                source + ". Fee " + plain(fill.fee()) + " " + fill.feeAsset() + ", realised PnL "
-                        + plain(fill.realisedPnl()) + " "
+                (fill.side() == Side.BUY ? "Bought " : "Sold ")
+                        + unit.text(fill.quantity().stripTrailingZeros()) + " at " + plain(fill.price()) + " on "
+                        + fill.shard().name(),
+                source + ". Fee " + DisplayAmounts.of(fill.fee(), fill.feeAsset()) + " " + fill.feeAsset()
+                        + ", realised PnL "
+                        + DisplayAmounts.of(
+                                fill.realisedPnl(), fill.shard().instrument().settleAsset()) + " "
                         + fill.shard().instrument().settleAsset() + ".");
     }
 

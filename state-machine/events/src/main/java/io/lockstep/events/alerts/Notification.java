@@ -1,6 +1,7 @@
 package io.lockstep.events.alerts;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.lockstep.codecs.DisplayNames;
 import java.time.Instant;
 import java.util.List;
 
@@ -29,5 +30,10 @@ public record Notification(
         RESOLVED,
         @JsonProperty("event")
         EVENT
+    }
+
+    /** With the names for people in its title and text. The key and the scopes are for programs. */
+    public Notification in(DisplayNames names) {
+        return new Notification(id, time, status, topic, severity, key, scopes, names.in(title), names.in(text));
     }
 }

@@ -2,6 +2,7 @@ package io.lockstep.statemachine.engine.order;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.codecs.LimitNames;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Limit;
@@ -143,15 +144,17 @@ final class ReferenceTest {
 
                 ## Risk limits
 
-                For `lockstep command limit`. The end of a name is its unit: `UNITS` are amounts such as 500 or 0.5, in the
+                `lockstep command limit` takes a limit's name or its constant. The API, logs and metrics use the constant.
+                The end of a constant is its unit: `UNITS` are amounts such as 500 or 0.5, in the
                 reporting asset (without one, in each settlement asset by itself). All others are whole numbers: `PPM` are parts
                 per million, `NS` nanoseconds. The first eight belong to a shard and are set together by `cell.conf`;
                 `ORDERS_PER_WINDOW` and `WINDOW_NS` can also be set for everything, an account or a strategy.
+                On one shard, `max-exposure` is called `max-position-notional`.
 
                 """);
-        text.append("| limit | meaning |\n|---|---|\n");
+        text.append("| limit | constant | meaning |\n|---|---|---|\n");
         for (RiskLimit limit : RiskLimit.values()) {
-            row(limit.name(), limit.meaning());
+            row(LimitNames.of(limit.name(), false), limit.name(), limit.meaning());
         }
         text.append("""
 

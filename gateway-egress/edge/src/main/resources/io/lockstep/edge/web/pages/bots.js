@@ -3,11 +3,10 @@ import { confirmed } from '../dialogs.js';
 import { clock, words } from '../format.js';
 import { html } from '../lib.js';
 import { command, may } from '../live.js';
-import { Fetched, LogLines, Panel, State } from '../parts.js';
-import { StrategyPnl } from './results.js';
+import { Fetched, Panel, State } from '../parts.js';
 import { Failure } from './strategy.js';
 
-export const channels = { performance: 1000 };
+export const channels = {};
 
 /** @param {Api<'Bot'>} bot */
 const start = ({ name }) => command(`Start ${name}`, 'POST', `/v1/bots/${name}/start`, {});
@@ -33,24 +32,15 @@ function Row({ bot, isChosen }) {
     <td class="wrap"><a href="#bots/${bot.name}">${bot.name}</a></td>
     <td>${isHeld ? html`<${State} state="PAUSED" text="Strategy ${words(bot.strategyState ?? '').toLowerCase()}" />` : html`<${State} state=${bot.state} />`}</td>
     <td class="num">${bot.version}</td><td class="wide">${bot.runner === 'all' ? 'every listed' : (bot.runner ?? '–')}</td><td class="num wide">${bot.restarts}</td>
-    <td class="num wide"><${StrategyPnl} strategy=${bot.name} /></td>
+    <td><a href="#strategies/${bot.name}">Log and trades</a></td>
     <td class="num">${may('strategies') && (bot.isStarted
       ? html`<button class="small danger" onClick=${() => stop(bot)}>Stop</button>`
       : html`<button class="small primary" onClick=${() => start(bot)}>Start</button>`)}</td></tr>`;
 }
 
 /** @param {{bot: Api<'Bot'>}} props */
-function Log({ bot }) {
-  const show = (/** @type {Api<'BotLogLine'>[] | undefined} */ lines, /** @type {Problem | undefined} */ problem) => html`
-    <${Panel} title="Log of ${bot.name}" value=${lines} problem=${problem} isEmpty=${lines?.length === 0} why="No runner has reported a line." class="w8"
-      actions=${html`<a href="#strategies/${bot.name}">Parameters and trades</a>`}><${Failure} bot=${bot} /><${LogLines} lines=${lines} />
-    <//>`;
-  return html`<${Fetched} path="/v1/bots/${bot.name}/logs?limit=300" every=${1000} show=${show} />`;
-}
-
-/** @param {{bot: Api<'Bot'>}} props */
 function Versions({ bot }) {
-  return html`<${Panel} title="Versions of ${bot.name}" class="w4"><ul class="lines">${bot.versions.map((each) => html`<li key=${each.number}>
+  return html`<${Panel} title="Versions of ${bot.name}" class="w8"><${Failure} bot=${bot} /><ul class="lines">${bot.versions.map((each) => html`<li key=${each.number}>
     <span title=${each.digest}><b>${each.number}</b> <small>${clock(each.pushed)} by ${each.pushedBy}</small></span>
     ${each.number === bot.version ? html`<small>current</small>` : may('strategies') && html`<button class="small" onClick=${() => select(bot, each.number)}>Use</button>`}</li>`)}</ul><//>`;
 }
@@ -68,10 +58,10 @@ export function Page({ about }) {
     return html`<div class="grid">
       <${Panel} title="Bots" value=${bots} problem=${problem} isEmpty=${bots?.length === 0} class="w8"
         why="No bot has been pushed. Create one with lockstep bot new, and upload it with lockstep bot push."><div class="scroll" tabindex="0"><table>
-        <thead><tr><th>Bot</th><th>State</th><th class="num">Version</th><th class="wide">Runner</th><th class="num wide">Restarts</th><th class="num wide">PnL</th><td></td></tr></thead>
+        <thead><tr><th>Bot</th><th>State</th><th class="num">Version</th><th class="wide">Runner</th><th class="num wide">Restarts</th><td></td><td></td></tr></thead>
         <tbody>${bots?.map((bot) => html`<${Row} key=${bot.name} bot=${bot} isChosen=${bots.length > 1 && bot === chosen} />`)}</tbody></table></div><//>
       <${Fetched} path="/v1/runners" every=${2000} show=${runnerList} />
-      ${chosen && html`<${Log} bot=${chosen} /><${Versions} bot=${chosen} />`}
+      ${chosen && html`<${Versions} bot=${chosen} />`}
     </div>`;
   };
   return html`<${Fetched} path="/v1/bots" every=${1000} show=${show} />`;

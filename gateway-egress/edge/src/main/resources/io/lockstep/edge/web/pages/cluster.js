@@ -2,6 +2,7 @@
 import { exact, micros } from '../format.js';
 import { html } from '../lib.js';
 import { cell, command, may } from '../live.js';
+import { accountName, withNames } from '../names.js';
 import { Figure, Happened, Panel, State } from '../parts.js';
 
 export const channels = { events: 0, members: 500, gateways: 500, latency: 1000 };
@@ -29,7 +30,7 @@ function Redundancy() {
   const [state, text] = REDUNDANCY[redundancy.state];
   return html`<${Panel} title="Redundancy" class="w12" actions=${html`<${State} state=${state} text=${text} />`}>
     <div class="redundancy"><p>${redundancy.text}</p>
-      ${redundancy.problems.map((each) => html`<p key=${each.subject}><b>${each.text}.</b> <span class="dim">${each.remedy}</span></p>`)}</div>
+      ${redundancy.problems.map((each) => html`<p key=${each.subject}><b>${withNames(each.text)}.</b> <span class="dim">${each.remedy}</span></p>`)}</div>
   <//>`;
 }
 
@@ -59,7 +60,7 @@ export function Page() {
     )}
     <${Panel} title="Order gateways" value=${gateways} isEmpty=${gateways?.length === 0} why="No account is defined yet." class="w5">
       <ul class="lines">${gateways?.map(
-        (each) => html`<li key=${each.account}><b>Account ${each.account}</b><span class="row">
+        (each) => html`<li key=${each.account}><b>${accountName(each.account)}</b><span class="row">
           <small>epoch ${each.epoch}, ${each.unsettledRequests} requests in flight</small>
           <${State} state=${each.gateway === undefined ? 'SILENT' : 'ACTIVE'} text=${each.gateway === undefined ? 'no gateway' : `gateway ${each.gateway}`} /></span></li>`,
       )}</ul>

@@ -1,8 +1,9 @@
 // @ts-check
-import { amount, exact, scopeName, sign } from '../format.js';
+import { amount, exact, sign, signed } from '../format.js';
 import { html } from '../lib.js';
 import { cell } from '../live.js';
-import { Estimate, Panel, Profit, State } from '../parts.js';
+import { nameOf } from '../names.js';
+import { State } from '../parts.js';
 
 /** @type {Record<Api<'HedgeProblemKind'>, string>} */
 const PROBLEMS = { UNHEDGED: 'Unhedged', EXIT_BLOCKED: 'Exit blocked', PAUSED: 'Paused', BLOCKED: 'Blocked' };
@@ -16,38 +17,47 @@ const coins = (quantity, coin) => `${sign(quantity) > 0 ? '+' : ''}${exact(quant
 /** @param {Api<'HedgeFiguresLeg'>} leg */
 const rate = (leg) => (leg.fundingRate === undefined ? '–' : `${percentage(leg.fundingRate, 4)} / ${Number((Number(leg.fundingIntervalSeconds) / 3600).toFixed(2))} h`);
 
+/** Only if a coin is held more than once. */
 export function NetPositions() {
   const net = cell.figures['net-positions']?.data ?? [];
-  return net.length > 0 && html`<p><span class="dim">Net by coin:</span> ${net.map((each) => coins(each.coins, each.coin)).join(', ')}</p>`;
+  const open = cell.figures.trades?.data.open ?? [];
+  return new Set(open.map((each) => each.coin)).size < open.length && html`<p><span class="dim">Net by coin:</span> ${net.map((each) => coins(each.coins, each.coin)).join(', ')}</p>`;
 }
 
-/** @param {{hedge: Api<'HedgeFigures'>}} props */
-function Row({ hedge }) {
-  const { coin, problem } = hedge;
-  /** @param {(leg: Api<'HedgeFiguresLeg'>) => unknown} show */
-  const legs = (show) => [hedge.first, hedge.second].map((leg) => html`<div>${show(leg)}</div>`);
-  return html`<tr>
-    <td>${hedge.owner}${problem && html`<div><${State} state=${problem.kind === 'UNHEDGED' ? 'HALTED' : 'REDUCING'} text=${PROBLEMS[problem.kind]} /></div>`}
-      ${hedge.cooldownSeconds !== undefined && html`<div class="dim">waits ${exact(hedge.cooldownSeconds)} s for its cooldown</div>`}
-      ${[hedge.first, hedge.second].map((leg) => leg.passedBackstopPrice !== undefined && html`<div>Probably unhedged: the estimated price of ${scopeName(leg.shard)} has passed its backstop at ${exact(leg.passedBackstopPrice)}</div>`)}</td>
-    <td class="wide">${legs((leg) => scopeName(leg.shard))}</td>
-    <td class="num">${legs((leg) => html`${coins(leg.coins, coin)} <${Estimate} price=${leg.estimatedPrice} />`)}</td>
-    <td class="num">${coins(hedge.imbalance, coin)}<div class="dim">${hedge.target === undefined ? 'hedges fills' : `target ${exact(hedge.target)}`}</div></td>
-    <td class="num wide">${percentage(hedge.basis, 3)}</td>
-    <td class="num wide">${legs(rate)}</td>
-    <td class="num wide">${legs((leg) => html`<${Profit} value=${leg.funding} /> <small>${leg.asset}</small>`)}</td>
-    <td class="num wide">${legs((leg) => percentage(leg.liquidationDistance, 1))}</td>
-    <td class="num wide">${amount(hedge.unhedgedSeconds)} s<div class="dim">longest ${amount(hedge.longestUnhedgedSeconds)} s</div></td>
-    <td class="num wide">${amount(hedge.slippage)} <small>${hedge.second.asset}</small><div class="dim">of ${amount(hedge.hedgedValue)}</div></td>
-  </tr>`;
+/** @param {Api<'OpenTrade'>} leg */
+export const hedgeOf = ({ owner, shard }) => cell.figures.hedges?.data.find((each) => each.owner === owner && [each.first.shard, each.second.shard].includes(shard));
+
+/** The figures below the legs of a hedged trade. @param {{hedge: Api<'HedgeFigures'>}} props */
+export function HedgeDetails({ hedge }) {
+  const legs = [hedge.first, hedge.second].map((leg) => html`<p key=${leg.shard}>${nameOf(leg.shard)}: ${[
+    leg.fundingRate !== undefined && `funding rate ${rate(leg)}`,
+    `funding earned ${signed(leg.funding)} ${leg.asset}`,
+    leg.liquidationDistance !== undefined && `${percentage(leg.liquidationDistance, 1)} from liquidation`,
+    leg.estimatedPrice !== undefined && `no quotes: valued at an estimated ${exact(leg.estimatedPrice)}`,
+  ].filter(Boolean).join(', ')}.</p>`);
+  return html`${legs}<p>${hedge.target === undefined ? 'Hedges its fills' : `Target ${coins(hedge.target, hedge.coin)}`}, imbalance ${coins(hedge.imbalance, hedge.coin)}.
+    Unhedged for ${amount(hedge.unhedgedSeconds)} s in total, and at most ${amount(hedge.longestUnhedgedSeconds)} s at a time.
+    Slippage ${amount(hedge.slippage)} of ${amount(hedge.hedgedValue)} ${hedge.second.asset}.</p>`;
 }
 
-/** @param {{owner?: string}} props */
-export function Hedges({ owner }) {
-  const hedges = cell.figures.hedges?.data.filter((each) => !owner || each.owner === owner) ?? [];
-  return hedges.length > 0 && html`<${Panel} title="Hedged positions" value=${hedges}><div class="scroll" tabindex="0"><table>
-    <thead><tr><th>Strategy</th><th class="wide">Legs</th><th class="num">Position</th><th class="num">Imbalance</th>
-      ${['Basis', 'Funding rate', 'Earned', 'To liquidation', 'Unhedged', 'Slippage'].map((name) => html`<th class="num wide">${name}</th>`)}</tr></thead>
-    <tbody>${hedges.map((each) => html`<${Row} key=${each.owner + each.first.shard} hedge=${each} />`)}</tbody>
-  </table></div><//>`;
+/** What balanced positions can still lose, since price moves cancel out. @param {string} asset */
+export function hedgedRisk(asset) {
+  const legs = cell.figures.trades?.data.open.filter((each) => each.isHedged && each.asset === asset && sign(each.quantity) > 0) ?? [];
+  const [nearest] = (cell.figures.hedges?.data ?? []).flatMap((each) => [each.first, each.second].flatMap((leg) => leg.liquidationDistance ?? []))
+    .toSorted((one, other) => Number(one) - Number(other));
+  const perPercent = legs.reduce((total, leg) => total + Number(leg.entryValue) / 100, 0);
+  return legs.length > 0 && `Hedged: ${amount(perPercent.toFixed(2), 0)} per 1% of basis${nearest ? `; liquidation ${percentage(nearest, 0)} away` : ''}`;
 }
+
+/** @param {Api<'HedgeFigures'> | undefined} hedge */
+export const basisOf = (hedge) => percentage(hedge?.basis, 3);
+
+/** What keeps hedged positions from trading, including those that hold nothing yet. @param {{owner?: string}} props */
+export const HedgeProblems = ({ owner }) => cell.figures.hedges?.data.filter((each) => !owner || each.owner === owner).map((hedge) => {
+  const { problem, cooldownSeconds } = hedge;
+  const name = `The ${hedge.coin} position of ${hedge.owner}`;
+  return html`${problem && html`<p><${State} state=${problem.kind === 'UNHEDGED' ? 'HALTED' : 'REDUCING'} text=${PROBLEMS[problem.kind]} /> ${name}</p>`}
+    ${cooldownSeconds !== undefined && html`<p class="dim">${name} waits ${exact(cooldownSeconds)} s for its cooldown.</p>`}
+    ${[hedge.first, hedge.second].map((leg) => leg.passedBackstopPrice !== undefined
+      && html`<p class="down">Probably unhedged: the estimated price of ${nameOf(leg.shard)} has passed its backstop at ${exact(leg.passedBackstopPrice)}.</p>`)}`;
+});

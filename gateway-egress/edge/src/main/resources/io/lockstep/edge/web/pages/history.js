@@ -1,7 +1,7 @@
 // @ts-check
-import { scopeName } from '../format.js';
 import { html } from '../lib.js';
 import { cell, changed, inCell } from '../live.js';
+import { nameOf } from '../names.js';
 import { Choice, Fetched, Fills, Panel, Select } from '../parts.js';
 import { OrderTable } from './orders.js';
 
@@ -42,7 +42,7 @@ function Filters() {
   const time = (/** @type {string} */ name, /** @type {string} */ label) => html`<label>${label}
     <input type="datetime-local" name=${name} max="9999-12-31T23:59" defaultValue=${filter[name]} onChange=${(/** @type {FieldEvent} */ event) => setFilter(name)(event.target.value)} /></label>`;
   return html`<div class="ticket filters">
-    ${select('shard', 'Market', (summary?.positions ?? []).map((each) => [each.shard, scopeName(each.shard)]))}
+    ${select('shard', 'Market', (summary?.positions ?? []).map((each) => [each.shard, nameOf(each.shard)]))}
     ${select('strategy', 'Source', [['by hand', 'Manual'], ...(summary?.strategies ?? []).map((each) => [each.name, each.name])])}
     ${select('side', 'Side', [['BUY', 'Buy'], ['SELL', 'Sell']])}${time('from', 'From')}${time('to', 'To')}
   </div>`;

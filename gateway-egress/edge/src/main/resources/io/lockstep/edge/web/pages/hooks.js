@@ -1,8 +1,9 @@
 // @ts-check
 import { confirmed } from '../dialogs.js';
-import { dateTime, exact, scopeName, words } from '../format.js';
+import { dateTime, exact, words } from '../format.js';
 import { Component, html } from '../lib.js';
 import { call, explain, may, note } from '../live.js';
+import { nameOf } from '../names.js';
 import { Fetched, Panel, State } from '../parts.js';
 
 export const channels = {};
@@ -19,7 +20,7 @@ const signalList = (signals, problem) => html`
 
 /** @param {Api<'Position'>[] | undefined} positions */
 const shardChoices = (positions) => html`<fieldset>${positions?.map(({ shard }) => html`<label key=${shard} class="tick">
-  <input type="checkbox" name="shard" value=${shard} /> <span>${scopeName(shard)}</span></label>`)}</fieldset>`;
+  <input type="checkbox" name="shard" value=${shard} /> <span>${nameOf(shard)}</span></label>`)}</fieldset>`;
 
 /** Hooks and their signals. A new URL is kept only while this page is open. */
 export class Page extends Component {

@@ -3,6 +3,7 @@ import { Candles, Credit } from '../candles.js';
 import { exact, percent } from '../format.js';
 import { html } from '../lib.js';
 import { cell, changed, hasEnded, inCoins } from '../live.js';
+import { nameOf } from '../names.js';
 import { Choice, decimals, Fills, Panel, State } from '../parts.js';
 import { Steady } from '../steady.js';
 import { OrderList } from './orders.js';
@@ -63,14 +64,14 @@ export function Page() {
   };
   return html`<nav class="markets" aria-label="markets">${quotes.map(
     (each) => html`<button key=${each.instrument} aria-pressed=${each.instrument === instrument} onClick=${() => choose(each.instrument)}>
-      <b>${each.name}</b><span class="num">${exact(each.last ?? each.bid)}</span></button>`,
+      <b>${nameOf(each.name)}</b><span class="num">${exact(each.last ?? each.bid)}</span></button>`,
   )}</nav>
   <div class="trading">
     <${Panel} title="Order ticket" value=${summary} isEmpty=${names.length === 0} why="No account trades this market.">
       <${Ticket} key=${instrument} positions=${shards} quote=${{ ...quote, ...book }} />
     <//>
     <div class="grid">
-      <${Panel} title=${quote?.name ?? 'Market'} value=${quote} class="w8 chart" actions=${html`<${Choice} label="candle length" choices=${['1s', '5s', '1m', '5m', '15m', '1h']}
+      <${Panel} title=${nameOf(quote?.name ?? 'Market')} value=${quote} class="w8 chart" actions=${html`<${Choice} label="candle length" choices=${['1s', '5s', '1m', '5m', '15m', '1h']}
           chosen=${view.length} onChoose=${(/** @type {string} */ to) => Object.assign(view, { length: to, range: '' })} />`}>
         <${Candles} key=${instrument} instrument=${instrument} name=${quote?.name} trades=${cell.figures.trades?.data.open.filter((each) => each.instrument === instrument) ?? []}
           length=${view.length} count=${RANGES[view.range]?.count} last=${book?.last} now=${told && Date.parse(told.time)}

@@ -1,8 +1,9 @@
 // @ts-check
-import { cancelAll, cancelOrder } from '../actions.js';
-import { accountOf, clock, exact, marketOf, percent, scopeName, sourceOf, words } from '../format.js';
+import { cancelAll, cancelOrder, confirmUnprotected } from '../actions.js';
+import { clock, exact, percent, sourceOf, words } from '../format.js';
 import { html } from '../lib.js';
-import { cell, changed, command, contractOf, hasEnded, inCoins, may } from '../live.js';
+import { cell, changed, command, contractOf, hasEnded, inCoins, isBackstop, may } from '../live.js';
+import { nameOf, withNames } from '../names.js';
 import { Editable, Panel, Side, Since, State } from '../parts.js';
 import { Steady } from '../steady.js';
 import { TYPES } from './order-form.js';
@@ -18,31 +19,26 @@ const view = { filter: '', open: 0 };
 
 /** @param {Api<'Order'>} order */
 const matches = (order) =>
-  `${order.id} ${order.shard} ${order.strategy} ${sourceOf(order.strategy)} ${order.side} ${order.type} ${order.state}`.toLowerCase().includes(view.filter.toLowerCase());
+  `${order.id} ${order.shard} ${nameOf(order.shard)} ${order.strategy} ${sourceOf(order.strategy)} ${order.side} ${order.type} ${order.state}`.toLowerCase().includes(view.filter.toLowerCase());
 
 /** @param {{order: Api<'Order'>}} props */
 function Amend({ order }) {
   const field = (/** @type {'trigger' | 'price' | 'quantity'} */ name, /** @type {string} */ label) => html`<span class="row">${label}
-    <${Editable} id="${name}/${order.id}" label=${label} value=${order[name]} unit="" mayEdit=${true} onSave=${(/** @type {string} */ value) =>
-      command(`Amend order ${order.id}`, 'PATCH', `/v1/orders/${order.id}`, { [name]: value }, () => `Order ${order.id} amended: ${label.toLowerCase()} ${exact(value)}`)} /></span>`;
+    <${Editable} id="${name}/${order.id}" label=${label} value=${order[name]} unit="" mayEdit=${true} onSave=${async (/** @type {string} */ value) =>
+      name === 'quantity' && (await confirmUnprotected(order, Number.parseFloat(value) || Infinity)) === false ? {} : command(`Amend order ${order.id}`, 'PATCH', `/v1/orders/${order.id}`, { [name]: value }, () => `Order ${order.id} amended: ${label.toLowerCase()} ${exact(value)}`)} /></span>`;
   const awaitsTrigger = order.trigger && order.state === 'WAITING' && order.type !== 'TRAILING_STOP';
   return html`<div class="amend">${awaitsTrigger && field('trigger', 'Trigger price')}${order.price && field('price', 'Limit price')}${field('quantity', contractOf(order.shard) ? `Total contracts of ${inCoins('1', order.shard)}` : 'Total quantity')}</div>`;
 }
-
-const BACKSTOP_ATTEMPT = 65535;
-
-/** @param {Api<'Order'>} order */
-const isBackstop = (order) => order.attempts.some((each) => each.number === BACKSTOP_ATTEMPT);
 
 /** @param {{order: Api<'Order'>}} props */
 function Details({ order }) {
   const terms = [TYPES[order.type]?.name, order.timeInForce, order.algorithm, order.list, order.postOnly && 'post-only', order.reduceOnly && 'reduce-only',
     order.trailingDistance && `trailing by ${order.trailingDistance}`, order.averagePrice && `average price ${exact(order.averagePrice)}`, `placed ${clock(order.opened)}`];
-  return html`<tr class="attempts"><td colspan="10">
+  return html`<tr class="attempts"><td colspan="9">
     <p class="dim">${terms.filter(Boolean).join(' · ')}</p>
     ${isBackstop(order) && html`<p>A backstop follows its stop. To move or cancel it, change that stop.</p>`}
     ${!hasEnded(order) && !isBackstop(order) && may('trade') && html`<${Amend} order=${order} />`}
-    ${order.why && html`<p>Reason: ${order.why}.</p>`}
+    ${order.why && html`<p>Reason: ${withNames(order.why)}.</p>`}
     <p><a href="#why/${order.id}">Explain this order</a></p>
     <ol tabindex="0">${order.attempts.toReversed().map(
       (each) => html`<li key=${each.number}>
@@ -64,7 +60,7 @@ function Row({ order, isOneMarket, mayCancel }) {
   };
   return html`<tr class=${isOpen ? 'chosen' : ''}>
       <td class="id"><button class="more" aria-expanded=${isOpen} onClick=${toggle}>${order.id}</button></td>
-      ${!isOneMarket && html`<td class="market">${marketOf(order.shard)}</td><td class="wide">${accountOf(order.shard)}</td>`}
+      ${!isOneMarket && html`<td class="market">${nameOf(order.shard)}</td>`}
       <td class="side"><${Side} side=${order.side} /> <span class="dim">${isBackstop(order) ? 'Backstop' : TYPES[order.type]?.name}</span></td>
       <td class="num price">${order.price ? exact(order.price) : 'market'}${order.trigger && html`<small>trigger ${exact(order.trigger)}</small>`}</td>
       <td class="num filled"><i style=${{ width: `${percent(order.filled, order.quantity)}%` }}></i><span>${inCoins(order.filled, order.shard)} / ${inCoins(order.quantity, order.shard)}</span></td>
@@ -78,7 +74,7 @@ function Row({ order, isOneMarket, mayCancel }) {
 /** @param {{orders: Api<'Order'>[], isOneMarket?: boolean, mayCancel?: boolean}} props */
 export function OrderTable({ orders, isOneMarket = false, mayCancel = false }) {
   return html`<div class="scroll" tabindex="0"><table class="orders">
-    <thead><tr><th>Order</th>${!isOneMarket && html`<th>Market</th><th>Account</th>`}<th>Side and type</th><th class="num">Price</th><th class="num">Filled / quantity</th>
+    <thead><tr><th>Order</th>${!isOneMarket && html`<th>Market</th>`}<th>Side and type</th><th class="num">Price</th><th class="num">Filled / quantity</th>
       <th>Status</th>${!isOneMarket && html`<th>Source</th><th class="num">Age</th>`}<td></td></tr></thead>
     <tbody>${orders.map((order) => html`<${Row} key=${order.id} order=${order} isOneMarket=${isOneMarket} mayCancel=${mayCancel} />`)}</tbody>
   </table></div>`;
@@ -99,6 +95,7 @@ export function Page() {
   const all = [...cell.orders.values()].filter(matches);
   const open = all.filter((order) => !hasEnded(order)).toSorted((a, b) => isInDoubt(b) - isInDoubt(a) || b.id - a.id);
   const ended = all.filter(hasEnded).slice(-MAX_ENDED).toSorted((a, b) => b.id - a.id);
+  const backstops = open.filter(isBackstop).length;
   const isLoaded = cell.told.has('orders') || undefined;
   const filter = html`<input type="search" id="filter" name="filter" placeholder="Filter ( / )" aria-label="filter" value=${view.filter}
     onInput=${(/** @type {FieldEvent} */ event) => {
@@ -109,6 +106,7 @@ export function Page() {
     <${Panel} title="Open orders" value=${isLoaded} class=${open.some(isInDoubt) ? 'alarm' : ''}
       actions=${html`${filter}${may('trade') && html`<button class="small danger" onClick=${cancelAll}>Cancel all</button>`}`}>
       <${OrderList} orders=${open} filter=${view.filter} why=${view.filter ? `No open order matches "${view.filter}".` : 'No open orders.'} />
+      ${backstops > 0 && html`<p class="dim">${open.length - backstops} open ${open.length - backstops === 1 ? 'order' : 'orders'}, and ${backstops} ${backstops === 1 ? 'backstop' : 'backstops'} at the exchange.</p>`}
       ${open.some(isInDoubt) && html`<p class="down">An order in doubt may have reached the exchange. It is not sent again; the gateway is querying its status.</p>`}
     <//>
     <${Panel} title="Order history" value=${isLoaded} actions=${html`<a href="#history">Full history and CSV export</a>`}>
@@ -117,7 +115,7 @@ export function Page() {
     <${Panel} title="Rejected by risk checks" value=${cell.told.has('decisions') || undefined} isEmpty=${cell.events.decisions.length === 0} why="No rejections.">
       <ol class="happened">${cell.events.decisions.slice(0, 20).map(
         (each) => html`<li><time>${clock(each.time)}</time><span><b>${sourceOf(each.strategy)}</b>${' '}
-          ${each.side.toLowerCase()} ${inCoins(each.quantity, each.shard)} on ${scopeName(each.shard)}: ${each.why}</span></li>`,
+          ${each.side.toLowerCase()} ${inCoins(each.quantity, each.shard)} on ${nameOf(each.shard)}: ${withNames(each.why)}</span></li>`,
       )}</ol>
     <//>
   </div>`;

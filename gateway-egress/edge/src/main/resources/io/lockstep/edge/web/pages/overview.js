@@ -3,17 +3,16 @@ import { PnlChart } from '../curve.js';
 import { amount, negated, sum } from '../format.js';
 import { html } from '../lib.js';
 import { cell } from '../live.js';
+import { accountName } from '../names.js';
 import { inbox } from '../notifications.js';
 import { Fetched, Figure, Fills, Happened, Panel, Profit, State, today } from '../parts.js';
 import { StrategyState } from '../states.js';
 import { Steady } from '../steady.js';
-import { Hedges, NetPositions } from './hedges.js';
-import { Positions } from './positions.js';
 import { StrategyPnl, WinRate } from './results.js';
 import { StrategyLink } from './strategy.js';
 import { MoneyAtRisk, OpenTrades } from './trades.js';
 
-export const channels = { fills: 0, events: 0, hedges: 1000, limits: 1000, 'net-positions': 1000, performance: 1000, strategies: 1000, trades: 1000 };
+export const channels = { fills: 0, events: 0, hedges: 1000, performance: 1000, strategies: 1000, trades: 1000 };
 
 /** @param {{profits: Api<'TotalPnl'>[]}} props */
 function Money({ profits }) {
@@ -25,13 +24,13 @@ function Money({ profits }) {
     (each) => html`
       <${Figure} label="PnL today" hint="${each.asset}, ${today(each)}" class="main"><${Profit} value=${each.today} /><//>
       <${Figure} label="Total PnL" hint=${isEstimate ? 'estimate: a leg has no quotes' : 'after fees and funding'}><${Profit} value=${each.profit} /><//>
-      <${Figure} label="Drawdown" hint="3-day peak ${amount(each.peak)}">${amount(sum([each.peak, negated(each.profit)]))}<//>`,
+      <${Figure} label="Current drawdown" hint="below the 3-day peak">${amount(sum([each.peak, negated(each.profit)]))}<//>`,
   );
 }
 
-/** Halts, outages and lost redundancy have their own banners on every page. */
+/** Halts, outages, lost redundancy and imbalances have their own banners on every page. */
 function Alerts() {
-  const alerts = (inbox.content?.firing ?? []).filter((each) => each.severity === 'critical' && !['halt', 'cluster-lost', 'redundancy'].includes(each.topic));
+  const alerts = (inbox.content?.firing ?? []).filter((each) => each.severity === 'critical' && !['halt', 'cluster-lost', 'redundancy', 'unhedged-position'].includes(each.topic));
   return alerts.length > 0 && html`<div class="banner" role="status"><b>${alerts.slice(0, 3).map((each) => each.title).join('. ')}.</b>
     ${alerts.length === 1 && html`<span>${alerts[0].text}</span>`}<a href="#inbox">All active alerts</a></div>`;
 }
@@ -43,7 +42,7 @@ const failingBots = (bots) => bots?.filter((each) => each.isStarted && (each.res
 
 function AccountValue() {
   const value = cell.figures.performance?.data.value;
-  const missing = [...(value?.unpriced ?? []), ...(value?.unconfirmed ?? []).map((id) => `account ${id}`)];
+  const missing = [...(value?.unpriced ?? []), ...(value?.unconfirmed ?? []).map(accountName)];
   const without = missing.length > 0 ? `, without ${missing.length > 3 ? `${missing.slice(0, 3).join(', ')} and more` : missing.join(', ')}` : '';
   return html`<${Figure} label="Account value" class="lead" hint=${value ? value.asset + without : 'no balance reported yet'}>${amount(value?.total)}<//>`;
 }
@@ -51,7 +50,8 @@ function AccountValue() {
 export function Page() {
   const summary = cell.figures.summary?.data;
   const strategies = cell.figures.strategies?.data;
-  const positions = summary?.positions.filter((each) => each.owners.length > 0) ?? [];
+  const isReplicated = (summary?.members.length ?? 0) > 1;
+  const events = cell.events.events.filter((each) => !/\bepoch\b/.test(each.text));
   const newBots = summary?.headline.strategies.filter(({ name }) => !strategies?.some((each) => each.name === name)) ?? [];
   const valueAsset = cell.figures.performance?.data.value?.asset;
   const asset = summary?.profit[0]?.asset ?? valueAsset ?? 'USDT';
@@ -62,7 +62,7 @@ export function Page() {
       <${Money} profits=${summary?.profit ?? []} />
       <${WinRate} />
       <${MoneyAtRisk} />
-      <${Figure} label="Open orders" hint="including stops">${summary?.openOrders ?? '–'}<//>
+      <${Figure} label="Open orders" hint="including stops; backstops not counted">${summary?.openOrders ?? '–'}<//>
       ${Boolean(summary?.inDoubt) && html`<${Figure} label="Orders in doubt" hint="sent, status unknown" class="bad">${summary?.inDoubt}<//>`}
     </dl>
     <div class="grid">
@@ -73,24 +73,19 @@ export function Page() {
           ${newBots.map(({ name }) => html`<li key=${name}><${StrategyLink} name=${name} /><${State} state="STARTING" text="Has not run yet" /></li>`)}</ul>
       <//>
       <${OpenTrades} isPreview=${true} />
-      <${Hedges} />
-      ${summary?.positions.length === 0 && html`<${Panel} title="Positions" isEmpty=${true} why="No market is configured. Run lockstep apply." />`}
-      ${positions.length > 0 && html`<${Panel} title="Positions">
-        <${Positions} positions=${positions} limits=${cell.figures.limits?.data ?? []} />
-        ${new Set(positions.map((each) => each.coin)).size < positions.length && html`<${NetPositions} />`}
-      <//>`}
+      ${summary?.positions.length === 0 && html`<${Panel} title="Markets" isEmpty=${true} why="No market is configured. Run lockstep apply." />`}
       ${cell.events.fills.length > 0 && html`<${Panel} title="Latest fills">
         <${Steady} rows=${cell.events.fills.slice(0, 6)} show=${(/** @type {Api<'Fill'>[]} */ fills) => html`<${Fills} fills=${fills} />`} />
       <//>`}
-      <${Panel} title="Cluster" value=${summary} class="w4">
+      ${isReplicated && html`<${Panel} title="Cluster" value=${summary} class="w4">
         <ul class="lines">
           ${summary?.members.map((member) => html`<li key=${member.id}><b>Member ${member.id}</b><${State} state=${member.role} /></li>`)}
-          ${summary?.gateways.map((each) => html`<li key=${`a${each.account}`}><b>Account ${each.account}</b>
+          ${summary?.gateways.map((each) => html`<li key=${`a${each.account}`}><b>${accountName(each.account)}</b>
             <${State} state=${each.gateway === undefined ? 'SILENT' : 'ACTIVE'} text=${each.gateway === undefined ? 'no gateway' : `gateway ${each.gateway}`} /></li>`)}
         </ul>
-      <//>
-      <${Panel} title="Events" value=${cell.told.has('events') || undefined} isEmpty=${cell.events.events.length === 0} why="No events yet." class="w8">
-        <${Happened} items=${cell.events.events} most=${6} />
+      <//>`}
+      <${Panel} title="Events" value=${cell.told.has('events') || undefined} isEmpty=${events.length === 0} why="No events yet." class=${isReplicated ? 'w8' : ''}>
+        <${Happened} items=${events} most=${6} />
       <//>
     </div>`;
 }

@@ -1,6 +1,6 @@
 // @ts-check
 import { PnlChart } from '../curve.js';
-import { amount, dateTime, exact, label, percent, sign, sourceOf, sum } from '../format.js';
+import { amount, dateTime, exact, label, money, percent, sign, sourceOf, sum } from '../format.js';
 import { html } from '../lib.js';
 import { cell, inCell } from '../live.js';
 import { Figure, Panel, Profit } from '../parts.js';
@@ -49,12 +49,12 @@ export function Page() {
     sum(rows.filter((row) => row.asset === asset).map((row) => row[part]));
   return html`<div class="title"><h2>Report</h2><p>${report && html`From ${dateTime(report.data.since)} to ${dateTime(report.time)}, log position ${exact(report.position)}.`}</p>
       <button class="small" onClick=${() => print()}>Print</button><a href=${inCell('/v1/report')} download="report.json">Download JSON</a></div>
-    <dl class="figures precise">${assets.map((asset) => html`
-      <${Figure} label="Total PnL" hint=${asset} class="main">${exact(of(asset, 'profit'))}<//>
-      <${Figure} label="Realised PnL" hint="before fees">${exact(of(asset, 'closed'))}<//>
-      <${Figure} label="Unrealised PnL" hint="at the mid price">${exact(of(asset, 'open'))}<//>
-      <${Figure} label="Fees" hint="paid">${exact(of(asset, 'fees'))}<//>
-      <${Figure} label="Funding">${exact(of(asset, 'funding'))}<//>`)}</dl>
+    <dl class="figures">${assets.map((asset) => html`
+      <${Figure} label="Total PnL" hint=${asset} class="main">${money(of(asset, 'profit'), asset)}<//>
+      <${Figure} label="Realised PnL" hint="before fees">${money(of(asset, 'closed'), asset)}<//>
+      <${Figure} label="Unrealised PnL" hint="at the mid price">${money(of(asset, 'open'), asset)}<//>
+      <${Figure} label="Fees" hint="paid">${money(of(asset, 'fees'), asset)}<//>
+      <${Figure} label="Funding">${money(of(asset, 'funding'), asset)}<//>`)}</dl>
     <div class="grid">
       <${StatementPanel} />
       <${Panel} title="Strategies" value=${report} isEmpty=${report?.data.strategies.length === 0} why="No trades yet." class="w12">

@@ -1,9 +1,9 @@
 // @ts-check
 import { haltEverything } from '../actions.js';
 import { confirmed } from '../dialogs.js';
-import { label, scopeName } from '../format.js';
 import { html } from '../lib.js';
 import { call, cell, changed, command, limitInCoins, limitUse, may } from '../live.js';
+import { limitName, nameOf } from '../names.js';
 import { Editable, Fetched, Panel, Select, Switch, Use } from '../parts.js';
 import { ScopeState } from '../states.js';
 import { forApi, inPlainUnit, isUnlimited, readable, SWITCH_LIMITS } from '../units.js';
@@ -52,13 +52,14 @@ const inWords = (meaning) => meaning.replace('1: ', 'when on, ').replace('; 0: '
 
 /** @param {{limit: Api<'LimitUsage'>}} props */
 function Limit({ limit }) {
-  const what = `${label(limit.limit)} of ${scopeName(limit.scope)}`;
+  const name = limitName(limit.limit, Boolean(limit.shard));
+  const what = `${name} of ${nameOf(limit.scope)}`;
   const isSwitch = SWITCH_LIMITS.has(limit.limit);
   const removal = limit.limit.endsWith('_LOTS') ? { value: 'unlimited' } : { remove: true };
   const save = (/** @type {string} */ value) =>
     command(what, 'PUT', '/v1/limits', { ...scope(limit), limit: limit.limit, ...(/^(none|no limit)$/i.test(value) ? removal : { value }) },
       isSwitch ? () => `${what}: ${value === '1' ? 'on' : 'off'}` : undefined);
-  return html`<li><span title="${limit.limit}. ${inWords(limit.meaning)}">${label(limit.limit)}</span>
+  return html`<li><span title=${inWords(limit.meaning)}>${name}</span>
     ${limit.used !== undefined && !isUnlimited(limit.value) && html`<${Use} used=${limit.used} of=${limit.value} text="${limitUse(limit)} used" />`}
     <${isSwitch ? Switch : Editable} id="${limit.scope}/${limit.limit}" label=${what} value=${limit.value} unit=${limit.unit} mayEdit=${may('risk')} onSave=${save}
       hint="${inWords(limit.meaning)}.${isSwitch ? '' : ' Enter none to remove an optional limit.'}" />
@@ -66,16 +67,24 @@ function Limit({ limit }) {
 }
 
 /** With more shards, the user selects one. */
+/** A quantity without a limit would seem to contradict the limit on its value, so it is folded away. @param {{limits: Api<'LimitUsage'>[]}} props */
+function LimitList({ limits }) {
+  const unlimited = limits.filter((each) => isUnlimited(each.value));
+  const list = (/** @type {Api<'LimitUsage'>[]} */ some) => html`<ul class="lines limits">${some.map((each) => html`<${Limit} key=${each.limit} limit=${each} />`)}</ul>`;
+  return html`${list(limits.filter((each) => !unlimited.includes(each)))}
+    ${unlimited.length > 0 && html`<details><summary class="dim">Not set</summary>${list(unlimited)}</details>`}`;
+}
+
 const MAX_SHOWN_SHARDS = 2;
 
 /** @param {{limits: Api<'LimitUsage'>[]}} props a panel for each scope that has limits */
 function Limits({ limits }) {
   const shards = [...new Set(limits.flatMap((each) => each.shard ?? []))];
   const chosen = shards.length > MAX_SHOWN_SHARDS && (shards.find((each) => each === view.shard) ?? shards[0]);
-  const choice = html`<${Select} label="Market" name="shard" value=${chosen} options=${shards.map((each) => [each, scopeName(each)])} onChoose=${(/** @type {string} */ to) => (view.shard = to)} />`;
+  const choice = html`<${Select} label="Market" name="shard" value=${chosen} options=${shards.map((each) => [each, nameOf(each)])} onChoose=${(/** @type {string} */ to) => (view.shard = to)} />`;
   return [...new Set(limits.filter((each) => !chosen || !each.shard || each.shard === chosen).map((each) => each.scope))].map(
-    (name) => html`<${Panel} key=${name === chosen ? 'chosen' : name} title=${name === chosen ? 'Limits' : `Limits of ${scopeName(name)}`} class="${chosen ? 'w6' : 'w4'} card" actions=${name === chosen && choice}>
-      <ul class="lines limits">${limits.filter((each) => each.scope === name).map((each) => html`<${Limit} key=${each.limit} limit=${each} />`)}</ul>
+    (name) => html`<${Panel} key=${name === chosen ? 'chosen' : name} title=${name === chosen ? 'Limits' : `Limits of ${nameOf(name)}`} class="${chosen ? 'w6' : 'w4'} card" actions=${name === chosen && choice}>
+      <${LimitList} limits=${limits.filter((each) => each.scope === name)} />
     <//>`);
 }
 
@@ -88,12 +97,12 @@ function NewLimit({ scopes, types }) {
     event.preventDefault();
     const field = event.target.amount;
     const target = scope(scopes.find((each) => each.scope === view.scope) ?? scopes[0]);
-    const { data } = await command(`${label(view.limit)} of ${scopeName(view.scope)}`, 'PUT', '/v1/limits', { ...target, limit: view.limit, value: forApi(field.value.trim(), unit) });
+    const { data } = await command(`${limitName(view.limit, Boolean(target.shard))} of ${nameOf(view.scope)}`, 'PUT', '/v1/limits', { ...target, limit: view.limit, value: forApi(field.value.trim(), unit) });
     field.value = data && !isSwitch ? '' : field.value;
   };
   return html`<${Panel} title="Add a limit"><form class="ticket filters" onSubmit=${add}>
-      <${Select} label="Scope" name="scope" value=${view.scope} options=${scopes.map((each) => [each.scope, scopeName(each.scope)])} onChoose=${(/** @type {string} */ to) => (view.scope = to)} />
-      <${Select} label="Limit" name="limit" value=${view.limit} options=${types.map((each) => [each.limit, label(each.limit)])} onChoose=${(/** @type {Api<'RiskLimit'>} */ to) => (view.limit = to)} />
+      <${Select} label="Scope" name="scope" value=${view.scope} options=${scopes.map((each) => [each.scope, nameOf(each.scope)])} onChoose=${(/** @type {string} */ to) => (view.scope = to)} />
+      <${Select} label="Limit" name="limit" value=${view.limit} options=${types.map((each) => [each.limit, limitName(each.limit, view.scope.includes('#'))])} onChoose=${(/** @type {Api<'RiskLimit'>} */ to) => (view.limit = to)} />
       <label>Value${isSwitch ? html`<select name="amount"><option value="1">On</option><option value="0">Off</option></select>`
         : html`<span><input name="amount" required autocomplete="off" /><small>${unit}</small></span>`}</label>
       <button class="primary">Add limit</button>
@@ -102,7 +111,7 @@ function NewLimit({ scopes, types }) {
 
 /** @param {Api<'ScopeState'>} row */
 async function halt(row) {
-  const action = `Halt ${scopeName(row.scope)}`;
+  const action = `Halt ${nameOf(row.scope)}`;
   if (await confirmed(`${action}?`, 'Its entries are cancelled, and new ones are rejected until you resume. Its positions and their stops stay.', 'Halt entries')) {
     await command(action, 'POST', '/v1/entry-halts', scope(row));
   }
@@ -110,7 +119,7 @@ async function halt(row) {
 
 /** @param {Api<'ScopeState'>} row */
 async function kill(row) {
-  const action = `Kill ${scopeName(row.scope)}`;
+  const action = `Kill ${nameOf(row.scope)}`;
   if (row.scope === 'everything') {
     await haltEverything();
   } else if (await confirmed(`${action}?`, 'Its orders are cancelled. Its positions stay open, and their STOPS ARE SUSPENDED.', 'Kill and suspend stops')) {
@@ -120,11 +129,11 @@ async function kill(row) {
 
 /** @param {{rows: Api<'ScopeState'>[]}} props */
 function States({ rows }) {
-  const resume = (/** @type {Api<'ScopeState'>} */ row) => command(`Resume ${scopeName(row.scope)}`, 'PUT', '/v1/trading-states', { ...scope(row), state: 'ACTIVE' });
+  const resume = (/** @type {Api<'ScopeState'>} */ row) => command(`Resume ${nameOf(row.scope)}`, 'PUT', '/v1/trading-states', { ...scope(row), state: 'ACTIVE' });
   const reduce = (/** @type {Api<'ScopeState'>} */ row) =>
-    command(`Make ${scopeName(row.scope)} reduce-only`, 'PUT', '/v1/trading-states', { ...scope(row), state: 'REDUCING' });
+    command(`Make ${nameOf(row.scope)} reduce-only`, 'PUT', '/v1/trading-states', { ...scope(row), state: 'REDUCING' });
   return html`<ul class="lines columns">${rows.map(
-    (row) => html`<li key=${row.scope}><b>${scopeName(row.scope)}</b><span class="row"><${ScopeState} row=${row} />
+    (row) => html`<li key=${row.scope}><b>${nameOf(row.scope)}</b><span class="row"><${ScopeState} row=${row} />
       ${row.state !== 'ACTIVE' && may('risk') && html`<button class="small" onClick=${() => resume(row)}>Resume</button>`}
       ${row.state === 'ACTIVE' && may('risk') && html`<button class="small" onClick=${() => reduce(row)}>Reduce-only</button>`}
       ${row.state !== 'HALTED' && may('halt') && html`<button class="small" onClick=${() => halt(row)}>Halt</button>`}

@@ -1,7 +1,8 @@
 // @ts-check
 import { Curve } from '../curve.js';
-import { amount, clock, dateTime, exact, marketOf, negated, sum, words } from '../format.js';
+import { amount, clock, dateTime, exact, negated, sum, words } from '../format.js';
 import { html } from '../lib.js';
+import { nameOf } from '../names.js';
 import { Fetched, Happened, Panel, Profit, Side, Since, State } from '../parts.js';
 
 /** @typedef {Api<'ShadowReport'>} Report */
@@ -51,7 +52,7 @@ function Comparison({ report }) {
   return html`<${Panel} title="${report.strategy} since ${clock(report.since)}" class="w5"><${Notices} report=${report} /><div class="scroll" tabindex="0"><table>
     <thead><tr><td></td><th class="num">Live</th><th class="num">Shadow</th></tr></thead>
     <tbody>${ROWS.map(([name, value]) => html`<tr key=${name}><td>${name}</td>${sides.map((each) => html`<td class="num wrap">${value(each)}</td>`)}</tr>`)}
-      ${shards.map((shard) => html`<tr key=${shard}><td>${marketOf(shard)}</td>${sides.map((each) => html`<td class="num">${each.positions[shard] ?? 0}</td>`)}</tr>`)}
+      ${shards.map((shard) => html`<tr key=${shard}><td>${nameOf(shard)}</td>${sides.map((each) => html`<td class="num">${each.positions[shard] ?? 0}</td>`)}</tr>`)}
     </tbody></table></div><//>`;
 }
 
@@ -59,7 +60,7 @@ function Comparison({ report }) {
 function LatestFills({ title, fills }) {
   return html`<${Panel} title=${title} isEmpty=${fills.length === 0} why="No fill yet." class="w6"><div class="scroll" tabindex="0"><table>
     <thead><tr><th>Time</th><th>Market</th><th class="num">Quantity</th><th class="num">Price</th></tr></thead>
-    <tbody>${fills.map((fill) => html`<tr><td>${clock(fill.time)}</td><td class="wrap">${marketOf(fill.shard)}</td>
+    <tbody>${fills.map((fill) => html`<tr><td>${clock(fill.time)}</td><td class="wrap">${nameOf(fill.shard)}</td>
       <td class="num"><${Side} side=${fill.side} /> ${fill.quantity}</td><td class="num">${exact(fill.price)}</td></tr>`)}</tbody></table></div><//>`;
 }
 

@@ -1,7 +1,8 @@
 // @ts-check
-import { amount, exact, sourceOf } from '../format.js';
+import { amount, sourceOf } from '../format.js';
 import { html } from '../lib.js';
 import { call, cell, changed, explain, inCell } from '../live.js';
+import { accountName } from '../names.js';
 import { Figure, Panel, Profit, Select } from '../parts.js';
 
 /**
@@ -41,7 +42,6 @@ function Summary({ statement, query }) {
       <${Figure} label="Fees" hint="paid">${amount(statement.fees.toFixed(8))}<//>
       <${Figure} label="Funding">${money(statement.funding)}<//>
       <${Figure} label="Max drawdown" hint="Sharpe ${statement.sharpe?.toFixed(2) ?? '–'}">${percent(statement.drawdownPart)}<//>
-      <${Figure} label="Closed trades" hint="win rate ${percent(statement.winRate)}">${exact(String(statement.trades))}<//>
     </dl>
     ${statement.notes.map((text) => html`<p class="dim" key=${text}>Note: ${text}.</p>`)}
     <p class="downloads"><a href=${inCell(`/v1/statement.html?${query}`)} target="_blank">Open the full statement</a>
@@ -70,7 +70,7 @@ export function StatementPanel() {
     <form class="ticket filters" onSubmit=${show}>
       <${Day} label="First day (UTC)" name="from" /><${Day} label="Last day" name="to" />
       <${Filter} label="Strategy" name="strategy" all="All" values=${[...strategies, 'by hand']} text=${sourceOf} />
-      <${Filter} label="Account" name="account" all="All" values=${accounts} />
+      <${Filter} label="Account" name="account" all="All" values=${accounts} text=${accountName} />
       ${assets.length > 1 && html`<${Filter} label="Asset" name="asset" all="Default" values=${assets} />`}
       <button class="primary" disabled=${shown?.isLoading}>${shown?.isLoading ? 'Replaying the log…' : 'Create statement'}</button>
     </form>

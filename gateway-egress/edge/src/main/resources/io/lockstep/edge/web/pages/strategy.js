@@ -1,12 +1,12 @@
 // @ts-check
 // One strategy's page, and the parts of it that the list of strategies shares.
-import { label, scopeName, words } from '../format.js';
+import { label, words } from '../format.js';
 import { html } from '../lib.js';
 import { cell, command, may } from '../live.js';
+import { nameOf, withNames } from '../names.js';
 import { Choice, Editable, Fetched, Figure, LogLines, Panel, State, Switch } from '../parts.js';
 import { StrategyState } from '../states.js';
 import { withUnit } from '../units.js';
-import { Hedges } from './hedges.js';
 import { StrategyPnl, TagResults, WinRate } from './results.js';
 import { LatestClosedTrades, OpenTrades } from './trades.js';
 
@@ -20,6 +20,9 @@ const ACTIONS = {
 };
 
 const MAX_NAMED_SHARDS = 2;
+
+/** A strategy with more shows only those that differ from their defaults. */
+const MAX_PLAIN_PARAMETERS = 12;
 
 /** @type {Record<string, string>} */
 const NAMES = { GRACEFUL_EXIT: 'Close and stop', FORCE_EXIT: 'Close at market' };
@@ -55,13 +58,17 @@ function Parameter({ strategy, parameter }) {
 const itemRow = ({ name, value }) => html`<li key=${name}><span>${name}</span><b>${SWITCHED[value] ?? value}</b></li>`;
 
 /** @param {{strategy: Api<'Strategy'>, details?: Api<'StrategyDetails'>}} props */
-export const Parameters = ({ strategy, details }) => html`<ul class="lines">${details?.botParameters.map(itemRow)}
-  ${strategy.parameters.map((each) => html`<${Parameter} key=${each.name} strategy=${strategy} parameter=${each} />`)}</ul>`;
+export function Parameters({ strategy, details }) {
+  const advanced = strategy.parameters.length > MAX_PLAIN_PARAMETERS ? strategy.parameters.filter((each) => each.value === each.usual) : [];
+  const rows = (/** @type {typeof advanced} */ all) => all.map((each) => html`<${Parameter} key=${each.name} strategy=${strategy} parameter=${each} />`);
+  return html`<ul class="lines">${details?.botParameters.map(itemRow)}${rows(strategy.parameters.filter((each) => !advanced.includes(each)))}</ul>
+    ${advanced.length > 0 && html`<details><summary class="dim">Advanced: ${advanced.length} at their defaults</summary><ul class="lines">${rows(advanced)}</ul></details>`}`;
+}
 
 /** @param {{strategy: Api<'Strategy'>}} props */
 export function Markets({ strategy }) {
   const kind = isBot(strategy) ? 'Python bot' : strategy.kind.replace(/@.*/, '');
-  const shards = strategy.shards.map((each) => scopeName(each));
+  const shards = strategy.shards.map((each) => nameOf(each));
   return shards.length > MAX_NAMED_SHARDS
     ? html`<details class="dim" title=${strategy.kind}><summary>${kind} on ${shards.length} markets</summary>${shards.join('; ')}</details>`
     : html`<p class="dim" title=${strategy.kind}>${kind} on ${shards.join(' and ')}</p>`;
@@ -97,7 +104,7 @@ function Details({ name, strategy, details, bot }) {
   return html`<div class="title"><h2>${name}</h2>${strategy && html`<${StrategyState} strategy=${strategy} /><span class="space"></span>
       <span class="row"><${Controls} strategy=${strategy} /></span><${Markets} strategy=${strategy} />`}</div>
     <${Failure} details=${details} bot=${bot} />
-    ${obstacle && !details?.fault && html`<div class="banner care" role="status">${obstacle.text}</div>`}
+    ${obstacle && !details?.fault && html`<div class="banner care" role="status">${withNames(obstacle.text)}</div>`}
     <dl class="figures">
       <${Figure} label="PnL today" hint="since midnight UTC"><${StrategyPnl} strategy=${name} period="today" /><//>
       <${Figure} label="Total PnL" hint="after fees and funding"><${StrategyPnl} strategy=${name} /><//>
@@ -112,7 +119,7 @@ function Details({ name, strategy, details, bot }) {
           ${Boolean(details?.botParameters.length) && html`<small>To change the bot's own parameters, ${
             bot?.runner === 'all' ? 'edit lockstep.conf and run lockstep apply' : `use lockstep bot ${bot ? 'push' : 'run'} --param`}.</small>`}<//>
         ${Boolean(details?.state.length) && html`<${Panel} title="Saved state" class="card"><ul class="lines short" tabindex="0">${details?.state.map(itemRow)}</ul><//>`}
-      </div><${Hedges} owner=${name} /><${OpenTrades} strategy=${name} /><${TagResults} strategy=${name} /><${LatestClosedTrades} strategy=${name} />`}
+      </div><${OpenTrades} strategy=${name} /><${TagResults} strategy=${name} /><${LatestClosedTrades} strategy=${name} />`}
     </div>`;
 }
 

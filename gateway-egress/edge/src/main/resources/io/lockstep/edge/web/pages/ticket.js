@@ -1,8 +1,9 @@
 // @ts-check
 import { CheckList } from '../checks.js';
-import { accountOf, amount, exact, words } from '../format.js';
+import { amount, exact, words } from '../format.js';
 import { Component, html } from '../lib.js';
 import { call, cell, coinEquivalent, command, explain, may } from '../live.js';
+import { nameOf, withNames } from '../names.js';
 import { Choice, Select } from '../parts.js';
 import { describe, EXTRAS, FIELDS, fieldsOf, isComplete, isPriced, requestOf, TYPES } from './order-form.js';
 
@@ -132,7 +133,7 @@ export class Ticket extends Component {
     const checks = verdict.checks.toReversed();
     const kind = verdict.passes ? 'good' : verdict.isCheckedAtTrigger ? '' : 'bad';
     return html`<div class="verdict ${kind}"><p role="status">${verdict.isCheckedAtTrigger && 'Risk checks run when the order triggers. At current prices: '}<b>${
-      verdict.passes ? `Would pass all ${checks.length} checks` : `Would be rejected: ${verdict.why}`
+      verdict.passes ? `Would pass all ${checks.length} checks` : `Would be rejected: ${withNames(verdict.why ?? '')}`
     }</b></p>
       <details open=${kind === 'bad'}><summary>Risk checks</summary><${CheckList} checks=${checks} /></details></div>`;
   }
@@ -145,7 +146,7 @@ export class Ticket extends Component {
     const isReady = may('trade') && !this.isSending && isComplete(this.state);
     return html`<form class="ticket" onSubmit=${this.submit}>
       <${Choice} label="side" choices=${['BUY', 'SELL']} chosen=${side} words=${{ BUY: 'Buy', SELL: 'Sell' }} onChoose=${(/** @type {string} */ to) => this.set({ side: to })} />
-      ${positions.length > 1 && this.select('shard', 'Account', positions.map((each) => [each.shard, accountOf(each.shard)]))}
+      ${positions.length > 1 && this.select('shard', 'Account', positions.map((each) => [each.shard, nameOf(each.shard)]))}
       ${this.select('type', 'Order type', Object.entries(TYPES).map(([each, { name }]) => [each, name]), { extra: 'none' })}
       <div class="pair">
         ${TYPES[type].extras.length > 0 && this.select('extra', 'Advanced', ['none', ...TYPES[type].extras].map((each) => [each, EXTRAS[each].name]))}

@@ -1,8 +1,9 @@
 // @ts-check
 import { Candles, Credit, SECONDS } from '../candles.js';
-import { marketOf, sourceOf } from '../format.js';
+import { sourceOf } from '../format.js';
 import { html } from '../lib.js';
 import { cell } from '../live.js';
+import { nameOf } from '../names.js';
 import { decimals, Fetched, Panel } from '../parts.js';
 
 /** The candle length is the shortest that shows a whole trade in this many candles. */
@@ -20,7 +21,7 @@ export function TradeChart({ trade, onHide }) {
     last=${quote?.last} now=${now} digits=${Math.min(8, decimals(quote?.last ?? quote?.bid))} orders=${[]} trades=${[trade]} isOfTrade=${true} values=${values}
     theme=${document.documentElement.dataset.theme ?? ''} />`;
   const path = `/v1/strategies/${encodeURIComponent(trade.strategy)}/values/${encodeURIComponent(trade.shard)}`;
-  return html`<${Panel} title="${marketOf(trade.shard)}, ${sourceOf(trade.strategy)}" value=${quote} class="trade-chart"
+  return html`<${Panel} title="${nameOf(trade.shard)}, ${sourceOf(trade.strategy)}" value=${quote} class="trade-chart"
       actions=${html`<small>${length} candles</small><button class="small" onClick=${onHide}>Hide</button>`}>
     ${summary?.data.strategies.some((each) => each.name === trade.strategy) ? html`<${Fetched} path=${path} show=${chart} />` : chart(undefined)}<${Credit} />
   <//>`;

@@ -1,13 +1,17 @@
 // @ts-check
 import { CheckList } from '../checks.js';
-import { clock, exact, label, micros } from '../format.js';
+import { clock, exact, label, micros, money } from '../format.js';
 import { html } from '../lib.js';
 import { inCoins } from '../live.js';
+import { nameOf, withNames } from '../names.js';
 import { Fetched, Panel, State } from '../parts.js';
 import { readable } from '../units.js';
 import { isBot, StrategyLink } from './strategy.js';
 
 export const channels = {};
+
+/** The text of a log entry, with names and rounded amounts. The page names the owner once. @param {string} text */
+const logged = (text) => withNames(text.replace(/ owner \d+$/, '').replace(/(?<![\w.@])\d+\.\d{8}(?!\d)( [A-Z]+)?/g, (found, asset = '') => money(found.replace(asset, ''), asset || (text.includes('USDT') ? 'USDT' : '')) + asset));
 
 /** @param {number} ns since 1970, to the millisecond */
 const moment = (ns) => `${clock(ns / 1e6)}.${String(Math.floor(ns / 1e6) % 1000).padStart(3, '0')}`;
@@ -22,7 +26,7 @@ const remembered = (name, value) => (name.endsWith('Ns') && value > 1e18 ? momen
 /** @param {{text: string}} props a step of the timeline, with a message to or from the exchange folded away */
 function Step({ text }) {
   const start = text.search(/[{[]\s*["{]/);
-  return start < 0 ? html`<span>${text}</span>`
+  return start < 0 ? html`<span>${logged(text)}</span>`
     : html`<details><summary>${text.slice(0, start).replace(/[:\s]+$/, '') || 'Exchange message'}</summary><code>${text.slice(start)}</code></details>`;
 }
 
@@ -30,8 +34,8 @@ function Step({ text }) {
 function Cause({ story }) {
   const { cause } = story;
   return html`<${Panel} title="1 · Triggering input" value=${cause ?? null} isEmpty=${!cause} why="The stored log does not include this input." class="w4">
-    <p>${cause?.entry}</p><p class="dim">Log position ${exact(String(cause?.position))}, ${moment(cause?.timeNs ?? 0)}, leader: member ${cause?.leader}</p>
-    ${cause?.books.map((book) => html`<table><thead><tr><th>${book.instrument}</th><th class="num">Bid</th><th class="num">Ask</th></tr></thead><tbody>
+    <p>${logged(cause?.entry ?? '')}</p><p class="dim">Log position ${exact(String(cause?.position))}, ${moment(cause?.timeNs ?? 0)}, leader: member ${cause?.leader}</p>
+    ${cause?.books.map((book) => html`<table><thead><tr><th>${nameOf(book.instrument)}</th><th class="num">Bid</th><th class="num">Ask</th></tr></thead><tbody>
       ${Object.entries({ before: book.before, after: book.after }).map(([when, quote]) => quote && html`<tr><td class="dim">${when}</td><td class="num">${exact(quote.bid)}</td><td class="num">${exact(quote.ask)}</td></tr>`)}
     </tbody></table>`)}
   <//>`;
@@ -75,7 +79,7 @@ function Hops({ story }) {
 
 /** @param {{story: Api<'Story'>}} props */
 function Story({ story }) {
-  return html`<div class="title"><h2>Order ${story.orderId}</h2><${State} state=${story.state} /><p>${story.title}</p></div>
+  return html`<div class="title"><h2>Order ${story.orderId}</h2><${State} state=${story.state} /><p>${logged(story.title)}</p></div>
     <div class="grid">
       <${Cause} story=${story} /><${Decider} story=${story} /><${Checks} story=${story} />
       <${Panel} title="4 · Timeline" class="w6"><ol class="happened tall" tabindex="0">${story.way.map(
@@ -85,8 +89,8 @@ function Story({ story }) {
       <${Panel} title="5 · Fills" isEmpty=${story.fills.length === 0} why="No fills." class="w12">
         <div class="scroll" tabindex="0"><table><thead><tr><th>Time</th><th>Attempt</th><th class="num">Quantity</th><th class="num">Price</th><th class="num">Fee</th><th class="wide">Position after</th></tr></thead>
           <tbody>${story.fills.map((fill) => html`<tr><td>${moment(fill.timeNs)}</td><td>${fill.attempt}</td><td class="num">${inCoins(fill.quantity, story.shard)}</td>
-            <td class="num">${exact(fill.price)}</td><td class="num">${fill.fee}</td><td class="wrap wide">${fill.position}</td></tr>`)}</tbody></table></div>
-        <details><summary>Ledger postings</summary><ol class="happened">${story.fills.map((fill) => html`<li><time>${moment(fill.timeNs)}</time><span>${fill.postings}</span></li>`)}</ol></details>
+            <td class="num">${exact(fill.price)}</td><td class="num">${logged(fill.fee)}</td><td class="wrap wide">${logged(fill.position)}</td></tr>`)}</tbody></table></div>
+        <details><summary>Ledger postings</summary><ol class="happened">${story.fills.map((fill) => html`<li><time>${moment(fill.timeNs)}</time><span>${withNames(fill.postings)}</span></li>`)}</ol></details>
       <//>
       ${story.holes.length > 0 && html`<${Panel} title="Missing records" class="w12"><ul>${story.holes.map((/** @type {string} */ hole) => html`<li>${hole}</li>`)}</ul><//>`}
     </div>`;

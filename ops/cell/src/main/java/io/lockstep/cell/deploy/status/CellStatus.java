@@ -1,10 +1,12 @@
 package io.lockstep.cell.deploy.status;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.ConfigException;
 import io.lockstep.archivetools.text.TextTable;
 import io.lockstep.codecs.CellIdentity;
+import io.lockstep.codecs.DisplayNames;
 import io.lockstep.gatewayingress.command.Coverage;
 import io.lockstep.gatewayingress.command.UnservedInstruments;
 import io.lockstep.process.deployment.ConfigFiles;
@@ -55,7 +57,8 @@ public record CellStatus(
         List<Row> processes,
         VenueEnvironment mode,
         Headline headline,
-        Redundancy redundancy) {
+        Redundancy redundancy,
+        @JsonIgnore DisplayNames names) {
 
     /** @param status the process's own {@code /status}; null if it does not respond */
     public record Row(
@@ -110,7 +113,8 @@ public record CellStatus(
                         : Headline.unknown(
                                 mode,
                                 "NO STRATEGY CAN TRADE: no leader responds. Unless the members are starting, start them with lockstep up"),
-                client.redundancy(rows));
+                client.redundancy(rows),
+                trading.names());
     }
 
     private static List<String> statuses(List<Row> rows, ProcessKind kind) {
@@ -217,7 +221,8 @@ public record CellStatus(
         return isEveryStrategyBlocked ? "DEGRADED" : "DEGRADED, but able to trade";
     }
 
-    public void print(Consumer<String> lines) {
+    public void print(Consumer<String> output) {
+        final Consumer<String> lines = line -> output.accept(names.in(line));
         headline.lines().forEach(lines);
         lines.accept("cell " + name + (cellIdentity.isEmpty() ? "" : " (" + cellIdentity + ")") + ": "
                 + readiness()
@@ -231,7 +236,9 @@ public record CellStatus(
         TextTable.write(table, table.getFirst().size(), lines);
         redundancy.lines().forEach(line -> lines.accept("redundancy: " + line));
         obstacles.forEach(obstacle -> lines.accept("cannot trade: " + obstacle));
-        positions.forEach(each -> lines.accept("position: " + each.text()));
+        positions.stream()
+                .filter(each -> !each.isShownBy(hedges))
+                .forEach(each -> lines.accept("position: " + each.text()));
         HedgeLines.of(netPositions, hedges).forEach(lines);
         restrictions.forEach(restriction -> lines.accept("trading: " + restriction));
         warnings.forEach(warning -> lines.accept("warning: " + warning));

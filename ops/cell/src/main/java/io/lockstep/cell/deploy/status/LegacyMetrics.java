@@ -77,7 +77,8 @@ final class LegacyMetrics {
                 warnings(),
                 positions(),
                 List.of(),
-                List.of());
+                List.of(),
+                null);
     }
 
     private Stream<MatchResult> samples(Pattern metric) {

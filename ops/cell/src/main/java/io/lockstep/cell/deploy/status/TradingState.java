@@ -1,5 +1,6 @@
 package io.lockstep.cell.deploy.status;
 
+import io.lockstep.codecs.DisplayNames;
 import io.lockstep.gatewayegress.GatewayStatus;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.status.StatusJson;
@@ -39,6 +40,10 @@ final class TradingState {
                                 .ifPresent(gateways -> gateways.put(row.label(), account)));
             }
         }
+    }
+
+    DisplayNames names() {
+        return status == null ? DisplayNames.NONE : status.displayNames();
     }
 
     /** Empty without a status. */

@@ -12,8 +12,11 @@ import io.lockstep.commands.cell.Directory;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.command.Coverage;
 import io.lockstep.process.deployment.ConfigFiles;
+import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.FirmFile;
 import io.lockstep.process.deployment.ListedAccounts;
 import io.lockstep.process.deployment.SelectedInstruments;
+import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.python.BotSpec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +36,7 @@ import java.util.stream.Stream;
  * never reused. A removed pair keeps its instrument once it has a shard in the log, because an open trade needs its prices.
  */
 public final class DerivedCell {
-    public static final String FILE = "derived.conf";
+    public static final String FILE = Deployment.DERIVED_FILE;
 
     /** The file before the first pair. */
     public static final String EMPTY = "cell { instruments = [], shards = [], strategies = [] }\n";
@@ -230,6 +233,16 @@ public final class DerivedCell {
         return write(AppliedPairList.read(trading.deployment().file()).stream()
                 .filter(pairLists()::contains)
                 .toList());
+    }
+
+    /** Running processes read an edited deployment file only once this file has been replaced. */
+    void confirmEdits() throws IOException {
+        final Path file = trading.deployment().file().resolveSibling(FILE);
+        final long writtenMs = file.toFile().lastModified();
+        if (SettingsFile.withIncludes(FirmFile.withoutCell(trading.deployment().file())).stream()
+                .anyMatch(each -> each.toFile().lastModified() > writtenMs)) {
+            DeploymentEdit.replace(file, Files.readString(file));
+        }
     }
 
     /** {@link PairSelector} begins to run the pair lists that are in the file. */

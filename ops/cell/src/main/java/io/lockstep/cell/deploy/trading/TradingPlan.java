@@ -188,6 +188,9 @@ final class TradingPlan implements ListedStrategies.Plan {
             output.accept("copy " + DerivedCell.FILE
                     + " to the other machines now: their feeds publish only the pairs in their own copy");
         }
+        if (derived != null) {
+            derived.confirmEdits();
+        }
     }
 
     /** The strategies that must wait for an instrument. With a hand-written section {@code cell}, any bot could need any shard. */

@@ -59,7 +59,7 @@ record CellStartup(Launcher launcher, UpOutput output) {
                 status = CellStatus.query(launcher.deployment(), client);
             }
             status.print(this::printStatus);
-            status.headline().lines().forEach(output::progress);
+            status.headline().lines().stream().map(status.names()::in).forEach(output::progress);
             if (isNew && status.ready() && isStarting(status, true, 0)) {
                 output.print("A new bot is stopped until it has loaded its history. It then starts by itself.");
             } else if (!isNew

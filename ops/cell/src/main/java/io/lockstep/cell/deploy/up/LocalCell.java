@@ -7,6 +7,7 @@ import io.lockstep.cli.LockstepMain;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.Mode;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.supervision.PidFile;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -113,10 +115,26 @@ public record LocalCell(Deployment cell) {
                     .map(DeployedProcess::name)
                     .toList();
             if (!left.isEmpty()) {
-                throw new IOException("still running: " + String.join(", ", left)
-                        + ". Another user, folder or supervisor has started them: stop them there");
+                throw new IOException("still running: " + String.join(", ", left) + ". " + starter());
             }
         }
+    }
+
+    /** Each mode has its own data directory, so a file that was copied back names another cell than the one that runs. */
+    private String starter() throws IOException {
+        for (final Mode mode : Mode.values()) {
+            final String name = mode.name().toLowerCase(Locale.ROOT);
+            final Path pidFile = cell.dataDir()
+                    .resolveSibling(name)
+                    .resolve(cell.dataDir().relativize(Supervisor.pidFile(cell).path()));
+            final Optional<ProcessHandle> up = new PidFile(pidFile).running();
+            if (up.isPresent() && mode != cell.mode()) {
+                return "They belong to the " + name + " cell of this folder, whose settings are no longer in "
+                        + cell.file().getFileName() + ". To stop that cell, which suspends its stops, run: kill "
+                        + up.get().pid();
+            }
+        }
+        return "Another user, folder or supervisor has started them: stop them there";
     }
 
     /** The other machines of the cell. */

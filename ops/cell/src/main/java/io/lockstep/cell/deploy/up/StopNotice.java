@@ -30,7 +30,7 @@ public final class StopNotice {
                     .toList();
             final List<String> lines = status.positions().stream()
                     .filter(each -> each.stopState() != StopState.NONE)
-                    .map(each -> describe(each, venue(cell, isStopped)))
+                    .map(each -> status.names().in(describe(each, venue(cell, isStopped))))
                     .toList();
             return lines.isEmpty() || !suspendsStops(cell, isStopped, process -> ready.contains(process.name()))
                     ? List.of()

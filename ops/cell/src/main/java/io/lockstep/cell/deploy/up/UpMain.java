@@ -139,6 +139,9 @@ public final class UpMain extends DeploymentCommand {
         final List<Launcher> launchers = cells.stream().map(Launcher::new).toList();
         cells.forEach(this::announce);
         cells.forEach(GitIgnore::protect);
+        for (final Deployment cell : cells) {
+            PrometheusFile.write(cell);
+        }
         final ModeWatch watch = new ModeWatch(cells.getFirst());
         return usesSystemd ? install(launchers) : supervise(launchers, watch);
     }
@@ -161,11 +164,9 @@ public final class UpMain extends DeploymentCommand {
     }
 
     private void requireStartable(Deployment cell) throws IOException {
-        if (!usesSystemd
-                && SystemdUnits.isAny(
-                        "is-active",
-                        SystemdUnits.installed(cell, SystemdUnits.DIRECTORY),
-                        Shell.withTimeout(SYSTEMD_TIMEOUT))) {
+        final boolean isUnderSystemd = SystemdUnits.isAny(
+                "is-active", SystemdUnits.installed(cell, SystemdUnits.DIRECTORY), Shell.withTimeout(SYSTEMD_TIMEOUT));
+        if (!usesSystemd && isUnderSystemd) {
             throw new IOException(
                     "systemd already runs this cell: see lockstep status and lockstep logs, or stop it with lockstep down");
         }
@@ -182,6 +183,7 @@ public final class UpMain extends DeploymentCommand {
             throw new IllegalArgumentException("the dry run has no log in " + cell.dataDir()
                     + ", and could be created only before " + deadline + ". To start a new one, run lockstep reset");
         }
+        PriceSwitch.beforeStart(cell, isUnderSystemd || LocalProcess.isUnderUp(cell));
     }
 
     private int detach(List<Deployment> all, List<Deployment> local) throws IOException {

@@ -3,6 +3,7 @@ package io.lockstep.cell.deploy.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.lockstep.codecs.DisplayNames;
 import io.lockstep.gatewayegress.GatewayStatus;
 import io.lockstep.gatewayingress.command.UnservedInstruments;
 import io.lockstep.process.redundancy.Redundancy;
@@ -75,7 +76,8 @@ final class TradingStateTest {
                         List.of(),
                         VenueEnvironment.PAPER,
                         Headline.unknown(VenueEnvironment.PAPER, ""),
-                        new Redundancy(Redundancy.State.SINGLE_MACHINE, "", List.of()))
+                        new Redundancy(Redundancy.State.SINGLE_MACHINE, "", List.of()),
+                        DisplayNames.NONE)
                 .print(lines::add);
         return lines.get(1);
     }
@@ -246,6 +248,6 @@ final class TradingStateTest {
         assertThat(HedgeLines.of(status.netPositions(), status.hedges()))
                 .startsWith("net: -6 ETH")
                 .endsWith(
-                        "  -6 ETH on P#1, funding rate 0.01% per 8 h, funding earned 12.5 USDT, 4.2% from liquidation");
+                        "  -6 ETH on P#1, funding rate 0.01% per 8 h, funding earned 12.50 USDT, 4.2% from liquidation");
     }
 }
