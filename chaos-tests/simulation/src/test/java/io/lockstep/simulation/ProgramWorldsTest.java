@@ -38,9 +38,9 @@ final class ProgramWorldsTest {
                 150_396, // a silent stream hid a fill, so the liquidation price was that of the former position
                 150_987, // the second leg's rest became tradable first, and the first leg's rest stayed open
                 160_862, // an owner's part of a fee in BNB was rounded up
-                161_341, // after a restore and two takeovers, a stop waited for the pause between reads of the
-                // transfers
+                161_341, // after a restore and two takeovers, a stop waited for the next read of the transfers
                 161_412, // another owner's stop took the backstop of the second leg between a slice and its hedge
+                171_571, // the pair opened just after a feed had failed, and its last price became the basis
                 700_290 // a later withdrawal hid one from a gateway's outage
             })
     void shouldPassAWorldThatOnceFailed(long seed) {

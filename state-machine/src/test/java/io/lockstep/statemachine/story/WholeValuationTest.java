@@ -124,6 +124,21 @@ final class WholeValuationTest {
         assertThat(halts()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 10050", "0, 9950", "1, 10050", "1, 9950"})
+    void shouldBeginABasisWithTheFillOfALegThatHasMissedAMove(int live, int price) {
+        run("pair manual | targetLots=10 slices=1 makerForNs=0ms; time +1s; " + prices(0, 10_000) + prices(1, 10_000));
+        run("time +100ms; " + prices(live, price) + "start 1");
+        run("fill 1/EA-1 10@" + price + " trade=1 TAKER; time +10ms; " + prices(live, price));
+        run("fill 2/EA-1 10@" + price + " trade=1 TAKER SELL shard=1");
+        for (int second = 0; second < 7; second++) {
+            tick(prices(live, price));
+        }
+
+        assertThat(said).noneMatch(line -> line.startsWith("anomaly"));
+        assertThat(state().books().find(1 - live).reportedTicks()).isEqualTo(price);
+    }
+
     @Test
     void shouldValueALegWhosePartnerIsSilentTooByAThirdLeg() {
         open();

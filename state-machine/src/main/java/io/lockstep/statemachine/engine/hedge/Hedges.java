@@ -203,6 +203,7 @@ public final class Hedges {
     public void onFill(SyntheticOrder order, long priceTicks, long lots) {
         final HedgedPosition position = count == 0 ? null : touch(order.ownerId(), order.shard());
         if (position != null) {
+            position.basis().onFill(order.shard(), priceTicks);
             HedgeOutcomes.onFill(position, order, priceTicks, lots, clock.wallNs());
         }
     }

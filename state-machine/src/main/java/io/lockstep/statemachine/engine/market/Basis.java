@@ -43,6 +43,9 @@ public final class Basis {
             second.book().makeLeg().add(this);
             invalidateSums();
             sample();
+            if (!isKnown() && first.owners().includes(ownerId) && first.owners().units(ownerId) != 0) {
+                begin();
+            }
             onPrice();
         }
     }
@@ -96,7 +99,11 @@ public final class Basis {
         final long oldestNs = Math.min(leg(first).pricedNs(), leg(second).pricedNs());
         final long newestNs = Math.max(leg(first).pricedNs(), leg(second).pricedNs());
         if (!isKnown()) {
-            begin(oldestNs >= sampledNs);
+            // The last price of a feed that has failed would distort the estimate for every owner.
+            if (leg(first).isConnectedTo(leg(second))
+                    || (oldestNs >= sampledNs && leg(first).isAsFreshAs(leg(second)))) {
+                begin();
+            }
         } else if (oldestNs - sampledNs >= SAMPLE_INTERVAL_NS && newestNs - oldestNs <= LegPrice.SILENT_AFTER_NS) {
             final long firstLow = Math.min(sampledFirstTicks, leg(first).latestTicks());
             final long firstHigh = Math.max(sampledFirstTicks, leg(first).latestTicks());
@@ -111,14 +118,20 @@ public final class Basis {
         }
     }
 
-    /** The last price of a feed that has failed would distort the estimate for every owner, so only an open position begins with one. */
-    private void begin(boolean hasLaggingLegReported) {
-        final boolean isOpen =
-                first.owners().includes(ownerId) && first.owners().units(ownerId) != 0;
-        if (isOpen
-                || leg(first).isConnectedTo(leg(second))
-                || (hasLaggingLegReported && leg(first).isAsFreshAs(leg(second)))) {
-            confirm(leg(first).startingTicks(leg(second)), leg(second).startingTicks(leg(first)));
+    private void begin() {
+        confirm(leg(first).startingTicks(leg(second)), leg(second).startingTicks(leg(first)));
+        sample();
+    }
+
+    /** If the position opens before the lagging leg has reported a price, that leg's fill is its only current price. */
+    public void onFill(Shard shard, long priceTicks) {
+        if (!isLinked || isKnown()) {
+            return;
+        }
+        final LegPrice partner = partnerOf(shard.book());
+        if (leg(shard).pricedNs() <= partner.pricedNs()) {
+            final long partnerTicks = partner.startingTicks(leg(shard));
+            confirm(shard == first ? priceTicks : partnerTicks, shard == first ? partnerTicks : priceTicks);
             sample();
         }
     }
