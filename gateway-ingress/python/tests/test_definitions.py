@@ -5,7 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from lockstep.runtime.errors import describe
+from lockstep import Bot, Param
+from lockstep.runtime.errors import DefinitionError, describe
 from lockstep.runtime.loading import load_bot
 from lockstep.runtime.spec import Spec
 
@@ -50,6 +51,20 @@ def error_of(source: str, argument: str = "example.py") -> str:
 )
 def test_an_invalid_line_is_named(line: str, message: str) -> None:
     assert error_of(f"{BOT}    {line}\n").startswith(f"example.py:6: {message}")
+
+
+def test_only_the_names_of_the_first_release_are_reserved() -> None:
+    """A name that a later release adds to Bot must not break a stored bot."""
+    Path("example.py").write_text(BOT)
+    refused = []
+    for name in sorted(name for name in dir(Bot) if not name.startswith("_")):
+        try:
+            assert name in Spec(type(name, (load_bot("example.py"),), {name: Param(8)})).params
+        except DefinitionError:
+            refused.append(name)
+
+    assert len(refused) == 40
+    assert {"funding_interval", "hedge_fills", "allow_look_ahead", "signals"}.isdisjoint(refused)
 
 
 def test_missing_parts_are_named() -> None:

@@ -41,17 +41,13 @@ _IS_FREQTRADE = 1 << 33
 _IS_DRY_RUN = 1 << 34
 _HAS_PAIR_LIST = 1 << 39
 _HAS_DEPTH = 1 << 40
-# Bots for earlier versions may use these names for their own purposes.
-_REUSABLE: tuple[str, ...] = (
-    "signals",
-    "candles",
-    "align",
-    "trade_rules",
-    "open_positions",
-    "pause_entries",
-    "set_leverage",
-)
-_REUSABLE += ("pair_list", "selected_symbols", "order_book", "order_book_depth", "resize", "reprice")
+# The members of Bot in its first release. Never add one: a stored bot may use any later name for a Param.
+_RESERVED = """
+    because buy_limit cancel cancel_orders cancel_timer cash close equity funding_rate history instrument
+    is_warm log max_history now on_bar on_bars on_fill on_order on_quote on_rejected on_start on_timer
+    on_trade position price quote requires schedule sell_limit set_timer state stop_loss symbols take_profit
+    target_position target_weight timeframe timeout trailing_stop warmup
+"""
 # Methods that a bot calls, and that other frameworks have as settings or callbacks.
 _EXIT_METHODS = {
     "stop_loss": "self.stop_loss(bar.symbol, 0.98 * bar.close)",
@@ -158,11 +154,7 @@ class Spec:
             with self._checking(name):
                 if not re.fullmatch(r"[A-Za-z][A-Za-z0-9_]*", name) or len(name) > MAX_NAME_LENGTH:
                     raise ValueError(f"the name of a Param must be up to 28 letters, digits or _, but is {name}")
-                if (hasattr(Bot, name) and name not in _REUSABLE) or name.lower() in (
-                    "capital",
-                    "state",
-                    *map(str.lower, params),
-                ):
+                if name in _RESERVED.split() or name.lower() in ("capital", "state", *map(str.lower, params)):
                     raise ValueError(f"the name {name} is taken by Bot, the engine or another Param: choose another")
             params[name] = value
         return params

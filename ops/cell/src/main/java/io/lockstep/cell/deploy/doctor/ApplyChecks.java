@@ -38,9 +38,18 @@ record ApplyChecks(Deployment deployment, Findings findings) {
 
     /** Also imports the strategies, which only one of several machines needs to have. */
     void all() {
+        try {
+            CellValues.require(CellConfig.load(deployment.file(), List.of()), deployment.file());
+        } catch (RuntimeException e) {
+            report(e, true);
+            return;
+        }
+        strategies();
+    }
+
+    void strategies() {
         final Path file = deployment.file();
         try {
-            CellValues.require(CellConfig.load(file, List.of()), file);
             if (SettingsFile.read(file).sections().contains(Trading.SECTION)) {
                 Trading.load(file).requireApplicable();
             }

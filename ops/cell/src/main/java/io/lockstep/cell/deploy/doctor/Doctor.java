@@ -25,6 +25,15 @@ public final class Doctor {
         return findings;
     }
 
+    /** Also loads the strategies with this release, so that none fails only after its process has been restarted. */
+    public static Findings beforeUpgrade(Deployment deployment) {
+        final Findings findings = settings(deployment);
+        if (!findings.hasFailure()) {
+            new ApplyChecks(deployment, findings).strategies();
+        }
+        return findings;
+    }
+
     /** @param includesCell whether to compare with the running processes, or to check only what a start needs */
     public static Findings examine(Deployment deployment, boolean includesCell) throws IOException {
         final Findings findings = new Findings();

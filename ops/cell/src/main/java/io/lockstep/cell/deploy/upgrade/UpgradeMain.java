@@ -114,10 +114,10 @@ public final class UpgradeMain extends DeploymentCommand {
         }
         final Deployment deployment = deployment();
         Project.requireOwnPorts(deployment);
-        final Findings findings = Doctor.settings(deployment);
+        final Findings findings = Doctor.beforeUpgrade(deployment);
         if (findings.hasFailure()) {
             findings.print(Findings.Level.FAIL, this::print);
-            throw new IllegalArgumentException("nothing was restarted, because the settings are invalid");
+            throw new IllegalArgumentException("nothing was restarted, because the settings or a strategy are invalid");
         }
         try (ProcessProbe client = new ProcessProbe(deployment)) {
             final Machines machines = new Machines(deployment, client, shell, restartCommand, restartsAll);
