@@ -41,6 +41,8 @@ final class ProgramWorldsTest {
                 161_341, // after a restore and two takeovers, a stop waited for the next read of the transfers
                 161_412, // another owner's stop took the backstop of the second leg between a slice and its hedge
                 171_571, // the pair opened just after a feed had failed, and its last price became the basis
+                180_958, // a close that waited for an entry in doubt took the stop of the next hedged target with it
+                180_975, // the engine undid an operator's amendment of a slice in one order
                 700_290 // a later withdrawal hid one from a gateway's outage
             })
     void shouldPassAWorldThatOnceFailed(long seed) {

@@ -31,9 +31,11 @@ final class SliceWatch {
             final long lots = Math.max(Math.abs(position.targetLots()), Math.abs(evidence.lots(first)));
             partLots.merge(first, Math.ceilDiv(lots, position.get(HedgeSetting.SLICES)), Math::max);
             if (Evidence.filledOrder(step)
-                    .filter(each -> each.hedgeRole() == HedgeRole.SLICE)
+                    .filter(each -> each.hedgeRole() == HedgeRole.SLICE
+                            && each.terms().quantityLots() <= largestSlice(first, position))
                     .isEmpty()) {
                 // The current slice keeps its goal, and so also undoes any other change of its leg.
+                // That includes a slice that an operator has enlarged after it passed the check.
                 partLots.merge(
                         first,
                         Math.abs(evidence.pnl().change(first))
@@ -41,6 +43,10 @@ final class SliceWatch {
                         Long::sum);
             }
         }
+    }
+
+    private long largestSlice(Owner first, HedgedPosition position) {
+        return partLots.getOrDefault(first, 0L) + 3 * evidence.toleratedLots(position);
     }
 
     void check(SyntheticOrder order, EngineState state) {
@@ -51,7 +57,7 @@ final class SliceWatch {
         }
         if (order.hedgeRole() == HedgeRole.SLICE
                 && order.shard() == position.first().shard()
-                && order.leavesLots() > partLots.getOrDefault(owner, 0L) + 3 * evidence.toleratedLots(position)) {
+                && order.leavesLots() > largestSlice(owner, position)) {
             evidence.fail(Checker.BOUNDED, owner + " trades " + order.leavesLots() + " lots in one slice");
         }
         final int side = order.side().sign();

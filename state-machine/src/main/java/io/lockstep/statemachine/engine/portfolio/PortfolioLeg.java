@@ -228,7 +228,10 @@ public final class PortfolioLeg {
     /** The sign of its own target, or of its part in a hedged trade or target while it is flat. */
     public int targetSide() {
         final int hedgedSide = PortfolioHedges.targetSide(this);
-        return hedgedSide == 0 || target.isPending() || side() != 0 ? Long.signum(target.value()) : hedgedSide;
+        final HedgedPosition hedge = hedge();
+        // An earlier close can still wait for an entry in doubt. The hedged trade's exits must outlast it.
+        final boolean hasOwnTarget = target.isPending() && (target.value() != 0 || hedge == null || !hedge.hasPhase());
+        return hedgedSide == 0 || hasOwnTarget || side() != 0 ? Long.signum(target.value()) : hedgedSide;
     }
 
     /** Whether it will have a position once its target is reached. */
