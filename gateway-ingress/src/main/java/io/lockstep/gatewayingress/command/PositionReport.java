@@ -112,7 +112,7 @@ final class PositionReport {
                         + (each.hasKillFile()
                                 ? ". A gateway's kill file blocks its orders: see lockstep status"
                                 : ". The strategy has only stopped. To close it: lockstep close --shard "
-                                        + each.shardId()
+                                        + directory.typedName(directory.shard(each.shardId()))
                                         + " --owner "
                                         + (each.strategyId() == before.id()
                                                 ? before.name()

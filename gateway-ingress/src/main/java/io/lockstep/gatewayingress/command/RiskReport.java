@@ -161,7 +161,7 @@ final class RiskReport {
                 isLoss || scope.state() == TradingState.REDUCING ? "lockstep resume" : COMMAND + "unkill";
         return switch (scope.kind()) {
             case ACCOUNT -> command + " --account " + scope.id();
-            case SHARD -> command + " --shard " + scope.id();
+            case SHARD -> command + " --shard " + (shard == null ? scope.id() : directory.typedName(shard));
             case STRATEGY -> command + " --strategy " + scope.id();
             default -> command;
         };

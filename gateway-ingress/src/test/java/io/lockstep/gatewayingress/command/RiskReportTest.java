@@ -70,7 +70,7 @@ final class RiskReportTest {
                         "  strategy maker: HALTED, cause DRAWDOWN",
                         "    to resume: raise DRAWDOWN_UNITS, then lockstep resume --strategy 2",
                         "  BTCUSDT.spot#0: HALTED, cause COMMAND",
-                        "    to resume: lockstep command unkill --shard 3");
+                        "    to resume: lockstep command unkill --shard binance:BTCUSDT.spot");
     }
 
     @Test

@@ -120,7 +120,7 @@ public record Directory(
     }
 
     /** A name that selects only this shard, with the account's number only if another account has the same market. */
-    private String typedName(Shard shard) {
+    public String typedName(Shard shard) {
         final boolean isShared = shards.stream()
                 .anyMatch(other -> other.id() != shard.id() && other.instrumentId() == shard.instrumentId());
         return ShardName.typed(shard.name(), isShared);

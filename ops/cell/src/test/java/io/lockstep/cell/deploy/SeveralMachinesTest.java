@@ -72,7 +72,8 @@ final class SeveralMachinesTest {
                 .contains("198.51.100.1 was machine 1");
         assertThat(Cli.run(new RejoinMain(), config(), "--hosts=198.51.100.1,198.51.100.2,127.0.0.1", "--machine=2")
                         .expect(2))
-                .contains("has the address of machine 3");
+                .contains("has the address of machine 3", "--hosts was not saved");
+        assertThat(TunnelFiles.of(deployment()).orElseThrow().endpoint(3)).contains("2001:db8::3");
         assertThat(Cli.run(new ShrinkMain(), config(), "--others-are-off").expect(2))
                 .contains("exactly one member");
     }

@@ -72,6 +72,8 @@ public final class RejoinMain extends DeploymentCommand {
     @Option(names = "--user", paramLabel = "NAME", description = "As for lockstep up.")
     private @Nullable String user;
 
+    private boolean hasReachedMembers;
+
     public static void main(String[] args) {
         System.exit(new CommandLine(new RejoinMain()).execute(args));
     }
@@ -95,9 +97,28 @@ public final class RejoinMain extends DeploymentCommand {
         if (LocalProcess.isUnderUp(first)) {
             throw new IOException(
                     "lockstep up is running: stop it first. If only a member's data is lost, keep it running, and use lockstep replace: ops/runbooks/damaged-log.md");
-        } else if (!hosts.isEmpty()) {
-            updateAddresses(first, machine != null && survivor != null);
         }
+        final List<String> formerHosts =
+                hosts.isEmpty() ? List.of() : updateAddresses(first, machine != null && survivor != null);
+        try {
+            restoreThroughTunnel(cells, survivor);
+        } catch (IOException | RuntimeException e) {
+            if (!formerHosts.isEmpty() && !hasReachedMembers) {
+                // The next attempt is checked against the files, so a wrong --hosts must not stay in them.
+                setEndpoints(TunnelFiles.of(first).orElseThrow(), formerHosts);
+                print("--hosts was not saved. If the other machines are running, check its addresses and their order");
+            }
+            throw e;
+        }
+        final List<String> options = new ArrayList<>(
+                List.of("--config", FirmFile.withoutCell(first.file()).toString()));
+        options.addAll(usesSystemd ? List.of("--systemd") : List.of());
+        options.addAll(user == null ? List.of() : List.of("--user", user));
+        return new CommandLine(new UpMain()).execute(options.toArray(String[]::new));
+    }
+
+    private void restoreThroughTunnel(List<Deployment> cells, @Nullable String survivor) throws IOException {
+        final Deployment first = cells.getFirst();
         final LocalTunnel newTunnel =
                 LocalTunnel.of(first, machine).filter(each -> !each.isRunning()).orElse(null);
         if (newTunnel != null && survivor != null) {
@@ -115,6 +136,7 @@ public final class RejoinMain extends DeploymentCommand {
             for (final Deployment cell : cells) {
                 restoreMembers(cell, applied);
             }
+            hasReachedMembers = true;
             AppliedRestore.restore(applied, this::print);
             for (final Deployment cell : cells) {
                 requireReusableGateways(cell);
@@ -125,11 +147,6 @@ public final class RejoinMain extends DeploymentCommand {
             }
             throw e;
         }
-        final List<String> options = new ArrayList<>(
-                List.of("--config", FirmFile.withoutCell(first.file()).toString()));
-        options.addAll(usesSystemd ? List.of("--systemd") : List.of());
-        options.addAll(user == null ? List.of() : List.of("--user", user));
-        return new CommandLine(new UpMain()).execute(options.toArray(String[]::new));
     }
 
     /** With one machine lost, each survivor is needed for the majority. */
@@ -145,8 +162,11 @@ public final class RejoinMain extends DeploymentCommand {
         }
     }
 
-    /** @param mayReorder whether a survivor will confirm this machine's place */
-    private void updateAddresses(Deployment cell, boolean mayReorder) throws IOException {
+    /**
+     * @param mayReorder whether a survivor will confirm this machine's place
+     * @return the addresses that the files had before
+     */
+    private List<String> updateAddresses(Deployment cell, boolean mayReorder) throws IOException {
         final TunnelFiles files = TunnelFiles.of(cell)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "--hosts applies only to a cell with a WireGuard tunnel. Give this machine the lost one's address or host name,"
@@ -159,8 +179,10 @@ public final class RejoinMain extends DeploymentCommand {
         final List<String> outer =
                 new Layout(hosts, members.getFirst().address().port()).hosts();
         TunnelFiles.requireOutside(outer);
+        final List<String> former = new ArrayList<>();
         for (int index = 0; index < outer.size(); index++) {
-            final int place = outer.indexOf(files.endpoint(index + 1));
+            former.add(files.endpoint(index + 1));
+            final int place = outer.indexOf(former.getLast());
             if (!mayReorder && place >= 0 && place != index) {
                 // Under a survivor's key, this machine would take that survivor's traffic.
                 throw new IllegalArgumentException(
@@ -168,7 +190,12 @@ public final class RejoinMain extends DeploymentCommand {
                                 + " in --hosts. Keep the order, or confirm the change with --machine and --from HOST:DIR");
             }
         }
-        files.setEndpoints(outer);
+        setEndpoints(files, outer);
+        return former;
+    }
+
+    private static void setEndpoints(TunnelFiles files, List<String> addresses) throws IOException {
+        files.setEndpoints(addresses);
         LocalTunnel.reconnect(files);
     }
 
