@@ -66,7 +66,7 @@ final class RemovalsTest {
 
         assertThat(apply(0, "", strategy(1, "hook", 0)))
                 .contains("while its trade is open: position 0.002", "s1 keeps BTC/USDT perpetual at Binance");
-        assertThat(run(0, "show")).containsOnlyOnce("REDUCING").contains("BTCUSDT.usdm#1: REDUCING");
+        assertThat(run(0, "show")).containsOnlyOnce("REDUCING").contains("BTC/USDT perpetual at Binance: REDUCING");
     }
 
     @Test

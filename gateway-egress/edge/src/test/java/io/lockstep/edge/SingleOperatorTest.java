@@ -59,7 +59,7 @@ final class SingleOperatorTest {
         assertThat(command(desk, 0, "show"))
                 .containsPattern("daily-loss +200")
                 .containsPattern("max-exposure +9000")
-                .containsPattern("ORDERS_PER_WINDOW +77")
+                .containsPattern("max-orders +77")
                 .contains("pending approvals: none");
     }
 

@@ -136,7 +136,7 @@ final class StopCommandsTest {
                 .allMatch(line -> line.startsWith("BTC/USDT"));
         assertThat(command(desk, 1, "drop", "3")).contains("UNKNOWN_CHANGE");
         command(desk, 0, "drop", "1");
-        assertThat(command(desk, 0, "show")).containsPattern("BACKSTOP_OWNERS +1\n");
+        assertThat(command(desk, 0, "show")).containsPattern("backstop-owners +1\n");
         assertThatThrownBy(() -> CellConfig.load(null, List.of("backstop-owners=0")))
                 .hasMessageContaining("backstop-owners must be");
     }

@@ -1,5 +1,6 @@
 package io.lockstep.gatewayingress.command;
 
+import io.lockstep.codecs.DisplayNames;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.snapshot.Role;
 import io.lockstep.commands.HaltTrading;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** {@code command kill}: stops the gateways on this machine, halts trading in the engine, and reports what it could not stop. */
@@ -33,6 +35,7 @@ final class Kill {
     private final PrintWriter out;
     private final PrintWriter err;
     private final LocalGateways gateways;
+    private Supplier<DisplayNames> names = () -> DisplayNames.NONE;
     private @Nullable Path deploymentFile;
     private @Nullable Path cellFile;
 
@@ -90,7 +93,8 @@ final class Kill {
     private int halt(HaltTrading command, Desk desk) throws IOException {
         try {
             final Commands commands = new Commands(desk, config.timeoutNs());
-            out.println(commands.execute(command));
+            names = commands::names;
+            print(commands.execute(command));
             final Target target = commands.target(command);
             afterHalt(new CancelConfirmation(desk, commands), target);
             final boolean isDone = !command.flatten() || flatten(commands, target);
@@ -129,7 +133,7 @@ final class Kill {
             final List<String> failures = Flatten.run(
                     commands.directory().shardsOf(target),
                     shard -> commands.query(cell -> cell.isFlat(shard)),
-                    close -> out.println(commands.execute(close)),
+                    close -> print(commands.execute(close)),
                     commands.timeoutNs());
             list(NOT_CLOSED, failures);
             return failures.isEmpty() && confirm(commands.directory(), target);
@@ -205,10 +209,14 @@ final class Kill {
         err.println("Trading is not halted in the engine. Repeat the command when the cluster responds.");
     }
 
+    private void print(String text) {
+        out.println(names.get().in(text));
+    }
+
     private void list(String title, List<String> lines) {
         if (!lines.isEmpty()) {
             err.println(title);
-            lines.forEach(line -> err.println("  " + line));
+            lines.forEach(line -> err.println("  " + names.get().in(line)));
         }
     }
 

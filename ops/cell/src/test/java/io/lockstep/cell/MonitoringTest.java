@@ -56,7 +56,7 @@ final class MonitoringTest extends CellOperator {
         assertThat(command(0, "show"))
                 .contains(
                         "BTC/USDT at Binance: HALTED, cause COMMAND",
-                        "MAX_ORDER_LOTS",
+                        "max-order",
                         "change 1, requested by operator: BTC/USDT at Binance: trading becomes ACTIVE");
 
         assertThat(command(0, "--set", "principal=operator-2", "approve", "1"))

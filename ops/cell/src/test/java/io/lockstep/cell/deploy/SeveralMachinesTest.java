@@ -52,7 +52,7 @@ final class SeveralMachinesTest {
     }
 
     @Test
-    void shouldRefuseToRejoinAsAnUnknownMachine() {
+    void shouldRefuseToRejoinAsAnUnknownMachine() throws IOException {
         assertThat(Cli.run(new InitMain(), directory.toString(), "--wireguard", PUBLIC)
                         .expect(0))
                 .doesNotContain("WARNING");

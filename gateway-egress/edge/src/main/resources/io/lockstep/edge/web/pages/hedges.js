@@ -46,7 +46,8 @@ export function hedgedRisk(asset) {
   const [nearest] = (cell.figures.hedges?.data ?? []).flatMap((each) => [each.first, each.second].flatMap((leg) => leg.liquidationDistance ?? []))
     .toSorted((one, other) => Number(one) - Number(other));
   const perPercent = legs.reduce((total, leg) => total + Number(leg.entryValue) / 100, 0);
-  return legs.length > 0 && `Hedged: ${amount(perPercent.toFixed(2), 0)} per 1% of basis${nearest ? `; liquidation ${percentage(nearest, 0)} away` : ''}`;
+  return legs.length === 0 ? undefined
+    : { loss: amount(perPercent.toFixed(2)), text: `${asset} if the legs' prices diverge by 1%${nearest ? `; liquidation ${percentage(nearest, 0)} away` : ''}` };
 }
 
 /** @param {Api<'HedgeFigures'> | undefined} hedge */

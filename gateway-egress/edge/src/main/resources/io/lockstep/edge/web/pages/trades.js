@@ -36,12 +36,17 @@ export function MoneyAtRisk() {
   if (!rows || isOld()) {
     return html`<${Figure} label="Money at risk" hint="no current data">Unknown<//>`;
   }
-  return rows.length === 0 ? html`<${Figure} label="Money at risk" hint="no open trades">0.00<//>` : rows.map(
-    (each) => html`<${Figure} key=${each.asset} label="Money at risk">${each.unprotected === 0 ? html`${amount(each.atRisk)}<small>${each.asset}, if stopped</small>`
-      : html`<span class="down">No limit</span><small class="down">${amount(each.unprotectedValue, 0)} ${each.asset} unprotected</small>
-        ${sign(each.atRisk) > 0 && html`<small>+ ${amount(each.atRisk)} if stopped</small>`}`}
-      <small>${hedgedRisk(each.asset)}</small><//>`,
-  );
+  return rows.length === 0 ? html`<${Figure} label="Money at risk" hint="no open trades">0.00<//>` : rows.map((each) => {
+    const hedged = hedgedRisk(each.asset);
+    // The gravest risk is the large figure.
+    const [first, ...others] = [
+      ...(each.unprotected > 0 ? [{ loss: 'No limit', text: `${amount(each.unprotectedValue, 0)} ${each.asset} unprotected` }] : []),
+      ...(sign(each.atRisk) > 0 || (!hedged && each.unprotected === 0) ? [{ loss: amount(each.atRisk), text: `${each.asset}, if stopped` }] : []),
+      ...(hedged ? [hedged] : []),
+    ];
+    return html`<${Figure} key=${each.asset} label="Money at risk"><span class=${each.unprotected > 0 ? 'down' : ''}>${first.loss}</span><small>${first.text}</small>
+      ${others.map(({ loss, text }) => html`<small>+ ${loss} ${text}</small>`)}<//>`;
+  });
 }
 
 /** @param {{trade: Api<'OpenTrade'> | Api<'ClosedTrade'>}} props */
