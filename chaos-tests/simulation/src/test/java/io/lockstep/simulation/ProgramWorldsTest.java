@@ -43,6 +43,7 @@ final class ProgramWorldsTest {
                 171_571, // the pair opened just after a feed had failed, and its last price became the basis
                 180_958, // a close that waited for an entry in doubt took the stop of the next hedged target with it
                 180_975, // the engine undid an operator's amendment of a slice in one order
+                191_924, // the legs' feeds failed in turn, and two moves that each missed counted as a new basis
                 700_290 // a later withdrawal hid one from a gateway's outage
             })
     void shouldPassAWorldThatOnceFailed(long seed) {

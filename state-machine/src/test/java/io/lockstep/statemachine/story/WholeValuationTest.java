@@ -140,6 +140,21 @@ final class WholeValuationTest {
     }
 
     @Test
+    void shouldKeepTheBasisWhenTheFeedsFailInTurn() {
+        open();
+        pass(2, 10_000, 10_000);
+        run(prices(1, 9_900) + prices(0, 10_000) + "time +1s");
+        tick(prices(1, 9_900));
+        tick(prices(1, 9_900));
+        run("time +3s");
+        for (int second = 0; second < 7; second++) {
+            tick(prices(0, 10_300));
+        }
+
+        assertThat(state().books().find(1).reportedTicks()).isEqualTo(10_300);
+    }
+
+    @Test
     void shouldValueALegWhosePartnerIsSilentTooByAThirdLeg() {
         open();
         run("instrument 2 OKX_SPOT BTCUSDT; shard 2 2 2; limits 2; feed 2 SYNCED; lease 2 7; renew 0 1 0; lease 1 7; "

@@ -104,7 +104,7 @@ public final class Basis {
                     || (oldestNs >= sampledNs && leg(first).isAsFreshAs(leg(second)))) {
                 begin();
             }
-        } else if (oldestNs - sampledNs >= SAMPLE_INTERVAL_NS && newestNs - oldestNs <= LegPrice.SILENT_AFTER_NS) {
+        } else if (oldestNs - sampledNs >= SAMPLE_INTERVAL_NS && newestNs - oldestNs <= maxSkewNs(newestNs)) {
             final long firstLow = Math.min(sampledFirstTicks, leg(first).latestTicks());
             final long firstHigh = Math.max(sampledFirstTicks, leg(first).latestTicks());
             final long secondLow = Math.min(sampledSecondTicks, leg(second).latestTicks());
@@ -116,6 +116,11 @@ public final class Basis {
             }
             sample();
         }
+    }
+
+    /** During a long gap, a leg may have left the range of its two samples. Only prices of the same moment can then end the gap. */
+    private long maxSkewNs(long newestNs) {
+        return newestNs - sampledNs > LegPrice.SILENT_AFTER_NS ? SAMPLE_INTERVAL_NS : LegPrice.SILENT_AFTER_NS;
     }
 
     private void begin() {
