@@ -62,9 +62,9 @@ export function Page() {
     <${Earned} title="PnL by market" by="shard" rows=${rows} />
     <${Panel} title="Balances" value=${balances} isEmpty=${balances?.length === 0} why="No balances yet." class="w6">
       <div class="scroll" tabindex="0"><table class="books">
-        <thead><tr><th>Account</th><th>Asset</th><th class="num">Balance</th><th>Confirmed by exchange</th></tr></thead>
+        <thead><tr><th>Account</th><th>Asset</th><th class="num">Balance</th><th class="wrap">Confirmed by exchange</th></tr></thead>
         <tbody>${balances?.toSorted((one, other) => one.account - other.account).map(
-          (each) => html`<tr key=${each.account + each.asset}><td>${accountName(each.account)}</td><td>${each.asset}</td>
+          (each) => html`<tr key=${each.account + each.asset}><td class="wrap">${accountName(each.account)}</td><td>${each.asset}</td>
             <td class="num">${money(each.balance, each.asset)}${sign(each.difference) !== 0 && html`<div class="down">exchange differs by ${exact(each.difference)}</div>
               ${may('risk') && html`<button class="small" onClick=${() => accept(each.account)}>Accept and resume</button>`}`}</td><td>${each.isConfirmed ? 'yes' : html`<span class="dim">no: only changes are known</span>`}</td></tr>`,
         )}</tbody>
