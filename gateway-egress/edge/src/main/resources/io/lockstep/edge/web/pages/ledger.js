@@ -82,7 +82,7 @@ export function Page() {
           .filter((each) => sign(each.balance) !== 0)
           .map(
             (each) => html`<tr key=${each.kind + each.owner + each.asset}>
-              <td title=${each.meaning}>${each.kind.toLowerCase()} <small class="wide">${each.meaning}</small></td><td>${nameOf(each.owner)}</td><td>${each.asset}</td>
+              <td class="wrap" title=${each.meaning}>${each.kind.toLowerCase()} <small class="wide">${each.meaning}</small></td><td class="wrap">${nameOf(each.owner)}</td><td>${each.asset}</td>
               <td class="num" data-label="Debit">${sign(each.balance) > 0 ? exact(each.balance) : ''}</td>
               <td class="num" data-label="Credit">${sign(each.balance) < 0 ? exact(each.balance.slice(1)) : ''}</td></tr>`,
           )}</tbody>
