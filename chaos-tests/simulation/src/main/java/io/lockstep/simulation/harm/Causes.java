@@ -51,7 +51,6 @@ final class Causes {
             "LOW_DISK_SPACE",
             "SEND_DEADLINE",
             "IN_DOUBT",
-            "SHARD_IN_DOUBT",
             "NO_PRICES",
             "STALE_BOOK",
             "STALE_PRICES");
@@ -175,6 +174,12 @@ final class Causes {
             case "BLOCKED" ->
                 ordersFail(owner)
                         || owner.orders(state).anyMatch(each -> each.terms().type() == OrderType.STOP_LIMIT);
+            case "SHARD_IN_DOUBT" -> // its text includes a position that the venue has yet to confirm after a restore
+                isTroubled(owner)
+                        || (hasLostRecords
+                                && state.recovery()
+                                        .awaitsComparison(
+                                                owner.shard(state).account().accountId()));
             case "RESTORE", "RECOVERY", "UNOWNED", "UNOWNED_POSITION" -> hasLostRecords;
             case "KILLED",
                     "HALTED",
