@@ -306,7 +306,7 @@ public record CellConfig(
                         "shard " + id + " is not in cell.conf. Add it to shards, or correct the strategy"));
     }
 
-    /** Of the shards whose instrument the file lists. */
+    /** Leaves out a shard whose instrument the file does not list. */
     List<DisplayNames.Market> markets() {
         final Map<Integer, Instrument> byId = new HashMap<>();
         instruments.forEach(each -> byId.put(each.id(), each));

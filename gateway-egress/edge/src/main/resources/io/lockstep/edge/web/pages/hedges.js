@@ -40,7 +40,7 @@ export function HedgeDetails({ hedge }) {
     Slippage ${amount(hedge.slippage)} of ${amount(hedge.hedgedValue)} ${hedge.second.asset}.</p>`;
 }
 
-/** What balanced positions can still lose, since price moves cancel out. @param {string} asset */
+/** The basis risk and nearest liquidation of the balanced positions. @param {string} asset */
 export function hedgedRisk(asset) {
   const legs = cell.figures.trades?.data.open.filter((each) => each.isHedged && each.asset === asset && sign(each.quantity) > 0) ?? [];
   const [nearest] = (cell.figures.hedges?.data ?? []).flatMap((each) => [each.first, each.second].flatMap((leg) => leg.liquidationDistance ?? []))
@@ -53,7 +53,7 @@ export function hedgedRisk(asset) {
 /** @param {Api<'HedgeFigures'> | undefined} hedge */
 export const basisOf = (hedge) => percentage(hedge?.basis, 3);
 
-/** What keeps hedged positions from trading, including those that hold nothing yet. @param {{owner?: string}} props */
+/** The problems and cooldowns of hedged positions, including flat ones. @param {{owner?: string}} props */
 export const HedgeProblems = ({ owner }) => cell.figures.hedges?.data.filter((each) => !owner || each.owner === owner).map((hedge) => {
   const { problem, cooldownSeconds } = hedge;
   const name = `The ${hedge.coin} position of ${hedge.owner}`;

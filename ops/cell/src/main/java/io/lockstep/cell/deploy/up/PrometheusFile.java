@@ -41,7 +41,7 @@ final class PrometheusFile {
                         .collect(Collectors.joining());
     }
 
-    /** The rules count the members by the label {@code process_kind}. Only real money pages anybody. */
+    /** The rules count the members by the label {@code process_kind}. Only a live cell has the stage prod. */
     private static String target(Deployment cell, DeployedProcess process) {
         return "      - {targets: [%s], labels: {cell: %s, stage: %s, process_kind: %s}}\n"
                 .formatted(
