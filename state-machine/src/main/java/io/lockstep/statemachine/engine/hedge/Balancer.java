@@ -95,10 +95,14 @@ final class Balancer {
         }
         final boolean secondWorks = isPossible(position, second, side, secondLots);
         final boolean hasFailed = isLate && units > position.toleratedUnits() && (!secondWorks || second.failures > 1);
-        if (position.mustReduce || hasFailed) {
-            final long firstLots = first.nearestLots(side, units, position.mustReduce);
+        // An urgent close would have to undo the rest of a hedge, and a slow hedge would delay that close.
+        final boolean skipsHedge = position.isUrgent() && units > position.toleratedUnits();
+        if (position.mustReduce || hasFailed || skipsHedge) {
+            final long firstLots = first.nearestLots(side, units, position.mustReduce || !hasFailed);
             if (isPossible(position, first, side, firstLots) && send(position, first, side, firstLots)) {
-                countFailure(position);
+                if (hasFailed) {
+                    countFailure(position);
+                }
                 return;
             }
         }
