@@ -631,6 +631,13 @@
         <field name="reason" id="3" type="RejectReason"/>
     </sbe:message>
 
+    <sbe:message name="HedgedLegsInfo" id="23" description="Precedes the positions in the response to PositionsQuery, from behaviour level 11: the legs of an open hedged position.">
+        <field name="strategyId" id="1" type="StrategyId"/>
+        <field name="firstShardId" id="2" type="ShardId"/>
+        <field name="secondShardId" id="3" type="ShardId"/>
+        <field name="isBalanced" id="4" type="uint8" description="1 or 0."/>
+    </sbe:message>
+
     <sbe:message name="OwnedPositionInfo" id="95" description="Response to PositionsQuery: one owner's position on a shard, and its stop.">
         <field name="shardId" id="1" type="ShardId"/>
         <field name="strategyId" id="2" type="StrategyId"/>

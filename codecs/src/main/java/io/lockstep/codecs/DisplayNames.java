@@ -22,7 +22,10 @@ public record DisplayNames(Map<String, String> byIdentifier) {
     /** For a cell whose markets are not known. */
     public static final DisplayNames NONE = new DisplayNames(Map.of());
 
-    /** A command or an option must stay as it can be typed, so the first group is never converted. */
+    private static final String ACCOUNT_OPTION = "--account ";
+    private static final Pattern SCOPE_OPTION = Pattern.compile("--(?:account \\d+|shard \\S+#\\d+)");
+
+    /** The first group is a command or an option, in which only names that can be typed replace identifiers. */
     private static final Pattern IDENTIFIER =
             Pattern.compile("(\\blockstep(?: [^\\s,;:]*[^\\s,;:.])++|--[a-z-]+[ =]\\S+)"
                     + "|(?<![\\p{L}\\p{N}_:/\"'.-])(?:(?:[Tt]he )?[Aa]ccount \\d+|(?:[Ss]hard|owner) \\d+|[\\p{L}\\p{N}_-]++(?:\\.[a-z]+){1,2}(?:#\\d+)?"
@@ -54,6 +57,11 @@ public record DisplayNames(Map<String, String> byIdentifier) {
                     kind == Kind.FUTURES || quoteAsset.isEmpty()
                             ? instrument.spelling()
                             : baseAsset + "/" + quoteAsset);
+        }
+
+        /** Whether a value of {@code --account} can mean this market's account. */
+        public boolean isInAccount(String typedName) {
+            return typedName.equalsIgnoreCase(exchange) || typedName.equalsIgnoreCase(typed(accountTitle()));
         }
 
         private String account() {
@@ -88,26 +96,46 @@ public record DisplayNames(Map<String, String> byIdentifier) {
         final Map<String, String> names = new HashMap<>();
         final Map<String, Market> accounts = new HashMap<>();
         for (final Market market : markets) {
-            final String title = market.title()
-                    + (titles.getOrDefault(market.title(), 0L) > 1 ? " (account " + market.account() + ")" : "");
+            final boolean isShared = titles.getOrDefault(market.title(), 0L) > 1;
+            final String title = market.title() + (isShared ? " (account " + market.account() + ")" : "");
             names.put(market.name, title);
             names.put("shard " + market.shardId, title);
             names.put(market.instrument(), market.instrumentTitle());
+            names.put("--shard " + market.name, "--shard " + ShardName.typed(market.name, isShared));
             accounts.putIfAbsent(market.account(), market);
         }
-        accounts.forEach((id, market) -> names.put("account " + id, accountName(market, accounts.values())));
+        accounts.values().forEach(market -> addAccount(names, market, accounts.values()));
         return new DisplayNames(names);
     }
 
-    private static String accountName(Market market, Collection<Market> accounts) {
+    private static void addAccount(Map<String, String> names, Market market, Collection<Market> accounts) {
         final List<Market> atExchange = accounts.stream()
                 .filter(each -> each.exchange.equals(market.exchange))
                 .toList();
-        final long namesakes = atExchange.stream()
-                .filter(each -> each.accountTitle().equals(market.accountTitle()))
-                .count();
-        return (atExchange.size() == 1 ? market.exchange : market.accountTitle()) + " account"
-                + (namesakes > 1 ? " " + market.account() : "");
+        final boolean isShared = atExchange.stream()
+                        .filter(each -> each.accountTitle().equals(market.accountTitle()))
+                        .count()
+                > 1;
+        final String title = atExchange.size() == 1 ? market.exchange : market.accountTitle();
+        names.put("account " + market.account(), title + " account" + (isShared ? " " + market.account() : ""));
+        if (!isShared && isAccountName(typed(title))) {
+            names.put(ACCOUNT_OPTION + market.account(), ACCOUNT_OPTION + typed(title));
+        }
+    }
+
+    private static String typed(String accountTitle) {
+        return accountTitle.toLowerCase(Locale.ROOT).replace(' ', '-');
+    }
+
+    /** Whether a value of {@code --account} is an exchange, with or without {@code -spot} or {@code -futures}. */
+    public static boolean isAccountName(String text) {
+        final String exchange = text.replaceFirst("(?i)-(spot|futures)$", "");
+        return VenueRegistry.EXCHANGES.stream().anyMatch(each -> each.title().equalsIgnoreCase(exchange));
+    }
+
+    /** The value of {@code --account} that selects an account. */
+    public String typedAccount(int accountId) {
+        return market(ACCOUNT_OPTION + accountId).substring(ACCOUNT_OPTION.length());
     }
 
     /** Adds the owners, whom log entries name by their numbers. */
@@ -140,7 +168,11 @@ public record DisplayNames(Map<String, String> byIdentifier) {
         return IDENTIFIER
                 .matcher(line)
                 .replaceAll(found -> Matcher.quoteReplacement(
-                        found.group(1) == null ? name(found.group(), isOfMarket) : found.group()));
+                        found.group(1) == null ? name(found.group(), isOfMarket) : inCommand(found.group())));
+    }
+
+    private String inCommand(String command) {
+        return SCOPE_OPTION.matcher(command).replaceAll(option -> Matcher.quoteReplacement(market(option.group())));
     }
 
     private String name(String identifier, boolean isOfMarket) {

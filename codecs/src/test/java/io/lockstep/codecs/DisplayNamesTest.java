@@ -26,6 +26,9 @@ final class DisplayNamesTest {
             SOLUSDT.usdm.short#2                 | SOL/USDT perpetual at Binance (short side)
             Account 0 has no gateway             | The Binance spot account has no gateway
             halted account 2                     | halted the Binance futures account 2
+            lockstep resume --account 0          | lockstep resume --account binance-spot
+            add --shard BTCUSDT.spot#0.          | add --shard binance:BTCUSDT.spot.
+            add --shard ETHUSDT.usdm#2           | add --shard binance:ETHUSDT.perp#2
             everything: DAILY_LOSS_UNITS         | everything: daily-loss
             everything: GROSS_EXPOSURE_UNITS     | everything: max-exposure
             BTCUSDT.spot#0: GROSS_EXPOSURE_UNITS | BTC/USDT at Binance: max-position-notional
@@ -37,7 +40,7 @@ final class DisplayNamesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "run lockstep resume --shard BTCUSDT.spot#0",
+                "run lockstep resume --account 2",
                 "add --shard=BTCUSDT.spot#0",
                 "{\"shard\":\"BTCUSDT.spot#0\"}",
                 "see data/BTCUSDT.spot and lockstep.conf",

@@ -109,6 +109,8 @@ final class NewcomerTest {
             tour.expect("trades", "funding earned");
             tour.look("legs");
             runEverydayCommands();
+            assertThat(run("halt")).contains("hedged position", "balanced").doesNotContain("no stop", "COMMAND");
+            run("resume --yes");
             tour.page().click("Close");
             tour.expect("trades", "This closes both legs");
             tour.look("close");

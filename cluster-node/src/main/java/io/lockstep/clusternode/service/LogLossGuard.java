@@ -65,7 +65,7 @@ public final class LogLossGuard {
         if (!isReportUnderstood && !hasTimedOut && hasWaited) {
             hasTimedOut = true;
             LOG.error(
-                    "cannot halt the cell for the loss of its log's end: a member is down or runs an older build. Run lockstep command kill, and see ops/docs/operations/backup.md");
+                    "cannot halt the cell for the loss of its log's end: a member is down or runs an older build. Run lockstep kill, and see ops/docs/operations/backup.md");
         }
     }
 

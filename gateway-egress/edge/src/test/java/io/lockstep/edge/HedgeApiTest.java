@@ -87,6 +87,54 @@ final class HedgeApiTest {
     }
 
     @Test
+    void shouldListBothLegsAsOnePositionThatNeedsNoStop() {
+        for (final String listing : List.of("halt", "show")) {
+            assertThat(command(listing))
+                    .containsOnlyOnce("hedged position of carry, balanced:")
+                    .contains("0.01 BTC on BTC/USDT at Binance", "-0.01 BTC on BTC/USDT perpetual at Binance")
+                    .doesNotContain("no stop");
+        }
+    }
+
+    @Test
+    void shouldCloseBothLegsByTheirPair() {
+        assertThat(command("close BTCUSDT")).contains("the hedged leg on BTC/USDT perpetual at Binance follows");
+        pass(4);
+        assertThat(command("show")).doesNotContain("positions:");
+    }
+
+    @Test
+    void shouldCloseOneLegAloneOnlyIfItIsNamed() {
+        cell.atVenue(venue -> venue.abandon(1));
+        pass(10);
+        assertThat(StopCommandsTest.command(desk, 1, "close", "BTCUSDT"))
+                .contains("nothing was closed", "no gateway", "lockstep strategy exit carry", "binance:BTCUSDT.spot");
+        command("close binance:BTCUSDT.spot");
+        pass(4);
+        assertThat(command("show"))
+                .contains("NOT BALANCED", "-0.01 BTC on BTC/USDT perpetual at Binance (carry), no stop");
+    }
+
+    @Test
+    void shouldNotCloseAnotherOwnersTradeByAnAmbiguousPair() {
+        command("submit --shard binance:BTCUSDT.spot BUY 0.002");
+        pass(2);
+        assertThat(StopCommandsTest.command(desk, 1, "close", "BTCUSDT")).contains("is ambiguous");
+    }
+
+    @Test
+    void shouldSelectAnAccountByItsName() {
+        assertThat(command("halt --account Binance-Futures"))
+                .contains("the Binance futures account: REDUCING (operator command)")
+                .contains("lockstep resume --account binance-futures");
+        assertThat(StopCommandsTest.command(desk, 1, "halt", "--account", "binance"))
+                .contains("is ambiguous", "[binance-spot, binance-futures]");
+        assertThat(StopCommandsTest.command(desk, 1, "halt", "--account", "okx"))
+                .contains("does not exist");
+        assertThat(StopCommandsTest.command(desk, 2, "halt", "--account", "")).contains("okx-spot");
+    }
+
+    @Test
     void shouldCountBothLegsAsOneTrade() throws IOException, InterruptedException {
         try (Edge edge = PlayMain.edge(cell, 0);
                 Browser browser = new Browser(edge.linkFor("guest"))) {

@@ -154,7 +154,7 @@ final class StopCommandsTest {
         command(desk, 0, "kill");
 
         assertThat(command(desk, 0, "exit", "maker-btc-spot"))
-                .contains("NOT CLOSED: 0.05", "close --shard binance:BTCUSDT.spot --owner maker-btc-spot");
+                .contains("NOT CLOSED: 0.05", "close binance:BTCUSDT.spot --owner maker-btc-spot");
         assertThat(command(desk, 0, "exit", "--force", "maker-btc-spot")).doesNotContain("NOT CLOSED");
     }
 

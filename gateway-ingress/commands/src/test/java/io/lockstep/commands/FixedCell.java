@@ -8,6 +8,7 @@ import io.lockstep.commands.validation.CommandValidator;
 import io.lockstep.commands.validation.Conventions;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.protection.BlockedLeg;
+import io.lockstep.statemachine.engine.protection.HedgedLegs;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
@@ -122,6 +123,11 @@ final class FixedCell implements CellQueries {
 
     @Override
     public List<BlockedLeg> blockedLegs() {
+        return List.of();
+    }
+
+    @Override
+    public List<HedgedLegs> hedges() {
         return List.of();
     }
 }

@@ -30,7 +30,7 @@ public final class BotRegistry {
                 .toList();
         if (shards.isEmpty()) {
             throw new IOException("the cell has no shard" + (accounts.isEmpty() ? "" : " on the accounts " + accounts)
-                    + ": add one to the cell file, and run lockstep command apply");
+                    + ": add one to the cell file, and run lockstep apply");
         }
         return shards;
     }

@@ -21,6 +21,7 @@ import io.lockstep.commands.input.LogInput;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.protection.BlockedLeg;
+import io.lockstep.statemachine.engine.protection.HedgedLegs;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.strategy.Parameter;
@@ -318,5 +319,10 @@ final class ClusterQueries implements CellQueries {
                         || positions().isEmpty()
                 ? List.of()
                 : desk.told().blockedLegs();
+    }
+
+    @Override
+    public List<HedgedLegs> hedges() {
+        return positions().isEmpty() ? List.of() : desk.told().hedges();
     }
 }

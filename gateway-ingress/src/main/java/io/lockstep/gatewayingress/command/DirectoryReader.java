@@ -6,6 +6,7 @@ import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.outbox.BlockedLegInfoDecoder;
 import io.lockstep.codecs.outbox.ContractInfoDecoder;
 import io.lockstep.codecs.outbox.DirectoryEndDecoder;
+import io.lockstep.codecs.outbox.HedgedLegsInfoDecoder;
 import io.lockstep.codecs.outbox.InstrumentInfoDecoder;
 import io.lockstep.codecs.outbox.MarginInfoDecoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
@@ -26,6 +27,7 @@ import io.lockstep.commands.cell.Directory;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.protection.BlockedLeg;
+import io.lockstep.statemachine.engine.protection.HedgedLegs;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import io.lockstep.statemachine.engine.venue.MarginStatus;
@@ -70,6 +72,7 @@ public final class DirectoryReader {
     private final LedgerReader ledger = new LedgerReader();
     private final List<OwnedPosition> positions = new ArrayList<>();
     private final List<BlockedLeg> blockedLegs = new ArrayList<>();
+    private final List<HedgedLegs> hedges = new ArrayList<>();
     private int positionCount = -1;
     private int parameterCount;
     private CancelConfirmation.@Nullable OpenAttempts openAttempts;
@@ -96,6 +99,10 @@ public final class DirectoryReader {
             case OwnedPositionInfoDecoder.TEMPLATE_ID ->
                 positions.add(OwnedPositions.decode(
                         new OwnedPositionInfoDecoder().wrapAndApplyHeader(buffer, offset, header)));
+            case HedgedLegsInfoDecoder.TEMPLATE_ID -> {
+                final var m = new HedgedLegsInfoDecoder().wrapAndApplyHeader(buffer, offset, header);
+                hedges.add(new HedgedLegs(m.strategyId(), m.firstShardId(), m.secondShardId(), m.isBalanced() != 0));
+            }
             case BlockedLegInfoDecoder.TEMPLATE_ID -> {
                 final var m = new BlockedLegInfoDecoder().wrapAndApplyHeader(buffer, offset, header);
                 blockedLegs.add(new BlockedLeg(
@@ -201,6 +208,7 @@ public final class DirectoryReader {
         legs.clear();
         positions.clear();
         blockedLegs.clear();
+        hedges.clear();
         positionCount = -1;
         shardReports.clear();
         margins.clear();
@@ -271,5 +279,9 @@ public final class DirectoryReader {
 
     List<BlockedLeg> blockedLegs() {
         return List.copyOf(blockedLegs);
+    }
+
+    List<HedgedLegs> hedges() {
+        return List.copyOf(hedges);
     }
 }

@@ -105,11 +105,11 @@ final class Kill {
         }
     }
 
-    /** Null if gateways cannot stop the scope by themselves: they do not know which strategy an order belongs to. */
+    /** Null if gateways cannot stop the scope by themselves: they do not know which strategy an order belongs to, or the names of accounts. */
     private static @Nullable String killFileName(HaltTrading command) {
         final String shard = command.shard();
         if (command.account() != null) {
-            return "account-" + command.account();
+            return DisplayNames.isAccountName(command.account()) ? null : "account-" + command.account();
         } else if (shard != null) {
             return shard.contains("/") ? null : "shard-" + shard;
         }
@@ -192,7 +192,7 @@ final class Kill {
     private void listPositions(Commands commands, Target target) {
         try {
             list(
-                    "These positions stay open, and no stop is sent until unkill:",
+                    "These positions stay open, and no stop is sent until lockstep resume:",
                     commands.query(cell -> PositionReport.lines(cell, target)));
         } catch (IOException e) {
             err.println("WARNING: trading is halted, but the open positions could not be listed: " + e.getMessage());
@@ -201,7 +201,8 @@ final class Kill {
 
     private void reportGateways(boolean canStopLocally) {
         if (!canStopLocally) {
-            err.println("No gateway was stopped: without the cluster, use kill, kill --account or kill --shard.");
+            err.println(
+                    "No gateway was stopped: without the cluster, use kill, kill --account NUMBER or kill --shard.");
             return;
         }
         list("Stopped on this machine, and cancelling their open orders:", gateways.stopped());

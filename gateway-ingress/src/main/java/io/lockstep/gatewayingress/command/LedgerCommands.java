@@ -37,18 +37,19 @@ final class LedgerCommands {
             footer = {
                 "",
                 "Examples:",
-                "  correct --account 0 500 USDT --reason 'deposit 8f3a'",
-                "  correct --shard 1 -0.01 --price 60000 --reason 'closed on the website'",
+                "  correct --account binance-spot 500 USDT --reason 'deposit 8f3a'",
+                "  correct --shard BTC/USDT:USDT -0.01 --price 60000 --reason 'closed on the website'",
                 "",
                 "Runbook: ops/runbooks/ledger-difference.md"
             })
     static final class Correct extends Subcommand.Binding {
         @Option(
                 names = "--account",
-                paramLabel = "N",
-                description = "The wallet's account, by its number in cell.conf.")
+                paramLabel = "ACCOUNT",
+                converter = AccountConverter.class,
+                description = "The wallet's account: " + AccountConverter.FORMS)
         @Nullable
-        Integer account;
+        String account;
 
         @Option(
                 names = "--shard",
@@ -88,7 +89,7 @@ final class LedgerCommands {
             if (!isWallet && !isPosition) {
                 throw usageError("Give --account and ASSET for a wallet, or --shard and --price for a position.");
             }
-            return new CorrectLedger(account == null ? null : account.toString(), asset, shard, price, amount, reason);
+            return new CorrectLedger(account, asset, shard, price, amount, reason);
         }
     }
 
@@ -100,9 +101,10 @@ final class LedgerCommands {
         @Option(
                 names = "--account",
                 required = true,
-                paramLabel = "N",
-                description = "The wallet's account, by its number in cell.conf.")
-        int account;
+                paramLabel = "ACCOUNT",
+                converter = AccountConverter.class,
+                description = "The wallet's account: " + AccountConverter.FORMS)
+        String account;
 
         @Option(names = "--reason", paramLabel = "TEXT", description = "Why; required for raising it.")
         @Nullable
@@ -116,7 +118,7 @@ final class LedgerCommands {
 
         @Override
         OperatorCommand bind() {
-            return new SetTolerance(Integer.toString(account), asset, amount, reason);
+            return new SetTolerance(account, asset, amount, reason);
         }
     }
 }

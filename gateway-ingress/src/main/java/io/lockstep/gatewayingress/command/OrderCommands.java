@@ -354,7 +354,7 @@ final class OrderCommands {
             if (keepExits && withExits) {
                 throw usageError("--keep-exits and --with-exits exclude each other. Use one.");
             }
-            final CancelAll cancel = new CancelAll(scope.shard, scope.account(), scope.strategy, keepExits);
+            final CancelAll cancel = new CancelAll(scope.shard, scope.account, scope.strategy, keepExits);
             return parent.dispatch(
                     Routing.of(cancel),
                     call -> keepExits || withExits || !call.requiresChoices()

@@ -7,12 +7,15 @@ import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.cell.Target;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.protection.HedgedLegs;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.protection.StopState;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import io.lockstep.statemachine.wire.OwnedPositions;
 import java.io.IOException;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Lists open positions with their owners and stops. */
@@ -40,9 +43,32 @@ final class PositionReport {
     }
 
     static List<String> lines(ClusterQueries cell, Target target) {
-        return within(cell, target).stream()
-                .map(each -> text(cell.directory(), each))
-                .toList();
+        final List<OwnedPosition> positions = within(cell, target);
+        final List<HedgedLegs> hedges = cell.hedges();
+        final Set<String> lines = new LinkedHashSet<>();
+        for (final OwnedPosition position : positions) {
+            lines.add(hedges.stream()
+                    .filter(hedge -> hedge.hasLeg(position.strategyId(), position.shardId()))
+                    .findFirst()
+                    .map(hedge -> text(cell.directory(), hedge, positions))
+                    .orElseGet(() -> text(cell.directory(), position)));
+        }
+        return List.copyOf(lines);
+    }
+
+    /** One entry with the legs below it. A leg of a balanced position needs no stop. */
+    private static String text(Directory directory, HedgedLegs hedge, List<OwnedPosition> positions) {
+        final Directory.Strategy owner = directory.findStrategy(hedge.ownerId());
+        return "hedged position of " + (owner == null ? hedge.ownerId() : owner.name())
+                + (hedge.isBalanced() ? ", balanced:" : ", NOT BALANCED:")
+                + positions.stream()
+                        .filter(leg -> hedge.hasLeg(leg.strategyId(), leg.shardId()))
+                        .map(leg -> hedge.isBalanced() && leg.state() == StopState.NONE
+                                ? directory.shard(leg.shardId()).quantityText(leg.lots()) + " on "
+                                        + directory.shard(leg.shardId()).name()
+                                : text(directory, leg))
+                        .map(leg -> "\n    " + leg)
+                        .collect(Collectors.joining());
     }
 
     /** The section of {@code command show}; empty without positions. */
@@ -111,7 +137,7 @@ final class PositionReport {
                 .map(each -> "NOT CLOSED: " + text(directory, each)
                         + (each.hasKillFile()
                                 ? ". A gateway's kill file blocks its orders: see lockstep status"
-                                : ". The strategy has only stopped. To close it: lockstep close --shard "
+                                : ". The strategy has only stopped. To close it: lockstep close "
                                         + directory.typedName(directory.shard(each.shardId()))
                                         + " --owner "
                                         + (each.strategyId() == before.id()

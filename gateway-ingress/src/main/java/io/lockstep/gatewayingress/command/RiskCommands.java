@@ -47,10 +47,10 @@ final class RiskCommands {
         public Integer call() {
             if (flatten && scope.strategy != null) {
                 throw usageError(
-                        "--flatten closes whole shards, so it cannot be combined with --strategy. Use: lockstep command exit "
+                        "--flatten closes whole shards, so it cannot be combined with --strategy. Use: lockstep strategy exit "
                                 + scope.strategy + " --force");
             }
-            final HaltTrading halt = new HaltTrading(scope.shard, scope.account(), scope.strategy, flatten);
+            final HaltTrading halt = new HaltTrading(scope.shard, scope.account, scope.strategy, flatten);
             return parent.dispatchKill(
                     Routing.of(halt),
                     call -> new Kill(call.config(), parent.connector(), call.out(), call.err())
@@ -70,7 +70,7 @@ final class RiskCommands {
 
         @Override
         public Integer call() {
-            final HaltEntries halt = new HaltEntries(scope.shard, scope.account(), scope.strategy);
+            final HaltEntries halt = new HaltEntries(scope.shard, scope.account, scope.strategy);
             return parent.runUrgent(Routing.of(halt), commands -> RiskReport.halt(commands, halt));
         }
     }
@@ -82,7 +82,7 @@ final class RiskCommands {
 
         @Override
         OperatorCommand bind() {
-            return new SetTradingState(TradingState.REDUCING, scope.shard, scope.account(), scope.strategy);
+            return new SetTradingState(TradingState.REDUCING, scope.shard, scope.account, scope.strategy);
         }
     }
 
@@ -97,8 +97,8 @@ final class RiskCommands {
         @Override
         public Integer call() {
             final SetTradingState resume =
-                    new SetTradingState(TradingState.ACTIVE, scope.shard, scope.account(), scope.strategy);
-            return parent.run(Routing.of(resume), commands -> RiskReport.unkill(commands, resume));
+                    new SetTradingState(TradingState.ACTIVE, scope.shard, scope.account, scope.strategy);
+            return parent.run(Routing.of(resume), commands -> RiskReport.resume(commands, resume));
         }
     }
 
@@ -135,7 +135,7 @@ final class RiskCommands {
         OperatorCommand bind() {
             final RiskLimit known = RiskLimit.valueOf(limit.name());
             final boolean remove = value.equals("none") || value.equals("-1");
-            return new SetLimit(known, remove ? null : value, remove, scope.shard, scope.account(), scope.strategy);
+            return new SetLimit(known, remove ? null : value, remove, scope.shard, scope.account, scope.strategy);
         }
     }
 

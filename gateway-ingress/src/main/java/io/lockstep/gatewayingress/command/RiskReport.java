@@ -17,17 +17,20 @@ import io.lockstep.gatewayingress.command.RiskStatus.Change;
 import io.lockstep.gatewayingress.command.RiskStatus.ScopeStatus;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.headline.HaltCauses;
 import io.lockstep.statemachine.wire.TermsText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** Reports halts, limits and pending approvals for {@code show}, {@code unkill} and {@code approve}. */
+/** Reports halts, limits and pending approvals for {@code show}, {@code resume} and {@code approve}. */
 final class RiskReport {
     private static final int OPERATORS = 65_535;
     private static final String COMMAND = "lockstep command ";
+    private static final String RESUME = "lockstep resume";
 
     private final Directory directory;
     private final RiskStatus status;
@@ -53,11 +56,11 @@ final class RiskReport {
         PositionReport.warnOfUnprotected(commands, halt);
         return summary
                 + PositionReport.open(commands, target)
-                + query(commands, report -> section("halts", report.halts()));
+                + query(commands, report -> section("halts", report.halts(RiskReport::plainCause)));
     }
 
     /** Requests that a scope resumes, and reports what remains restricted, also while the request awaits approval. */
-    static String unkill(Commands commands, SetTradingState resume) throws IOException {
+    static String resume(Commands commands, SetTradingState resume) throws IOException {
         final Target target = commands.target(resume);
         try {
             commands.execute(resume);
@@ -78,12 +81,14 @@ final class RiskReport {
 
     /** All three lists, to append to other output. */
     String all() {
-        return section("halts", halts()) + section("limits", limits()) + section("pending approvals", changes());
+        return section("halts", halts(cause -> ", cause " + cause))
+                + section("limits", limits())
+                + section("pending approvals", changes());
     }
 
     /** What is still restricted, to append to other output; empty if nothing is. */
     String remaining() {
-        final List<String> halts = halts();
+        final List<String> halts = halts(RiskReport::plainCause);
         return halts.isEmpty() ? "" : "\ntrading is still restricted:" + indented(halts);
     }
 
@@ -95,27 +100,35 @@ final class RiskReport {
         return "\n  " + String.join("\n  ", lines);
     }
 
-    private List<String> halts() {
+    private static String plainCause(String constant) {
+        return HaltCauses.in(" (" + constant + ")");
+    }
+
+    /** @param cause formats a cause's constant, which {@code show} prints as scripts and metrics know it */
+    private List<String> halts(UnaryOperator<String> cause) {
         final List<String> lines = new ArrayList<>();
         if (status.isDiskSpaceLow()) {
-            lines.add("everything: REDUCING, cause LOW_DISK_SPACE");
+            lines.add("everything: REDUCING" + cause.apply("LOW_DISK_SPACE"));
             lines.add("  to resume: free disk space on the members");
         }
         for (ScopeStatus scope : status.scopes()) {
             if (scope.nonLiveOrigin() != MarketOrigin.NULL_VAL) {
-                lines.add(name(scope.kind(), scope.id()) + ": REDUCING, cause PRICES_NOT_LIVE (origin "
-                        + scope.nonLiveOrigin() + ")");
+                lines.add(name(scope.kind(), scope.id()) + ": REDUCING" + cause.apply("PRICES_NOT_LIVE") + ", origin "
+                        + scope.nonLiveOrigin());
                 lines.add(
                         "  to resume: stop all feeds of the instrument, then start only those whose source is the exchange");
             }
         }
         for (ScopeStatus scope : status.restricted()) {
-            lines.add(name(scope.kind(), scope.id()) + ": " + scope.state() + ", cause "
-                    + (scope.cause() == StateCause.NULL_VAL ? "UNKNOWN" : scope.cause()));
+            lines.add(name(scope.kind(), scope.id()) + ": " + scope.state()
+                    + cause.apply(
+                            scope.cause() == StateCause.NULL_VAL
+                                    ? "UNKNOWN"
+                                    : scope.cause().name()));
             if (scope.kind() == Scope.TOTAL) {
                 status.recoveries().forEach(recovery -> lines.add(describe(recovery)));
             }
-            lines.add("  to resume: " + remedy(scope.cause()) + resume(scope));
+            lines.add("  to resume: " + remedy(scope.cause()) + resumeCommand(scope));
         }
         return lines;
     }
@@ -142,7 +155,7 @@ final class RiskReport {
         };
     }
 
-    private String resume(ScopeStatus scope) {
+    private String resumeCommand(ScopeStatus scope) {
         for (Change change : status.changes()) {
             if (change.state() == TradingState.ACTIVE
                     && change.scope() == scope.kind()
@@ -154,16 +167,14 @@ final class RiskReport {
         if (shard != null
                 && (scope.cause() == StateCause.DIFFERENCE || scope.cause() == StateCause.GATE_CLOSED)
                 && directory.level() >= Behaviour.VENUE_EVENTS.level()) {
-            return COMMAND + "unkill --account " + shard.accountId();
+            return RESUME + " --account " + shard.accountId();
         }
-        final boolean isLoss = scope.cause() == StateCause.DAILY_LOSS || scope.cause() == StateCause.DRAWDOWN;
-        final String command =
-                isLoss || scope.state() == TradingState.REDUCING ? "lockstep resume" : COMMAND + "unkill";
+        final Directory.Strategy strategy = directory.findStrategy(scope.id());
         return switch (scope.kind()) {
-            case ACCOUNT -> command + " --account " + scope.id();
-            case SHARD -> command + " --shard " + (shard == null ? scope.id() : directory.typedName(shard));
-            case STRATEGY -> command + " --strategy " + scope.id();
-            default -> command;
+            case ACCOUNT -> RESUME + " --account " + scope.id();
+            case SHARD -> RESUME + " --shard " + (shard == null ? scope.id() : directory.typedName(shard));
+            case STRATEGY -> RESUME + " --strategy " + (strategy == null ? scope.id() : strategy.name());
+            default -> RESUME;
         };
     }
 

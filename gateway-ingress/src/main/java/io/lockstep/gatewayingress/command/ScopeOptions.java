@@ -12,16 +12,15 @@ final class ScopeOptions {
     @Nullable
     String shard;
 
-    @Option(names = "--account", paramLabel = "N", description = "Only this account, by its number in cell.conf.")
+    @Option(
+            names = "--account",
+            paramLabel = "ACCOUNT",
+            converter = AccountConverter.class,
+            description = "Only this account: " + AccountConverter.FORMS)
     @Nullable
-    Integer accountId;
+    String account;
 
     @Option(names = "--strategy", paramLabel = "STRATEGY", description = "Only this strategy, by its name or number.")
     @Nullable
     String strategy;
-
-    @Nullable
-    String account() {
-        return accountId == null ? null : accountId.toString();
-    }
 }

@@ -23,7 +23,7 @@ final class VenueCommands {
             name = "leverage",
             description =
                     "Sets a shard's margin mode and leverage at the venue, and waits for the result. Raising the leverage, or leaving isolated margin, needs four-eyes approval.",
-            footer = {"", "Example: leverage --shard BTCUSDT.usdm#1 ISOLATED 3"})
+            footer = {"", "Example: leverage --shard BTC/USDT:USDT ISOLATED 3"})
     static final class Leverage extends Subcommand {
         @Option(
                 names = "--shard",
@@ -78,9 +78,10 @@ final class VenueCommands {
         @Option(
                 names = "--account",
                 required = true,
-                paramLabel = "N",
-                description = "The account's number in cell.conf.")
-        int account;
+                paramLabel = "ACCOUNT",
+                converter = AccountConverter.class,
+                description = "The account: " + AccountConverter.FORMS)
+        String account;
 
         @Option(
                 names = "--reason",
@@ -91,7 +92,7 @@ final class VenueCommands {
 
         @Override
         OperatorCommand bind() {
-            return new AcceptBalances(Integer.toString(account), reason);
+            return new AcceptBalances(account, reason);
         }
     }
 
@@ -99,7 +100,7 @@ final class VenueCommands {
             name = "adopt",
             description =
                     "Gives unowned coins, or a position that only the venue has, to a strategy. Needs four-eyes approval.",
-            footer = {"", "Example: adopt --shard BTCUSDT.spot#0 --to my-trend 0.5 --price 58000 --stop 55000"})
+            footer = {"", "Example: adopt --shard BTCUSDT --to my-trend 0.5 --price 58000 --stop 55000"})
     static final class Adopt extends Subcommand.Binding {
         @Option(
                 names = "--shard",

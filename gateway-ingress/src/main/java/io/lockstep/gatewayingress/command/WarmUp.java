@@ -148,7 +148,7 @@ final class WarmUp implements AutoCloseable {
                     + (cold.size() > MAX_LISTED ? "; and " + (cold.size() - MAX_LISTED) + " more" : "")
                     + (BotKind.isBot(strategy.kind())
                             ? ""
-                            : ". To supply history: repeat lockstep command apply with --download"));
+                            : ". To supply history: repeat lockstep apply with --download"));
         }
         return lines.stream().map(line -> "\n" + line).toList();
     }

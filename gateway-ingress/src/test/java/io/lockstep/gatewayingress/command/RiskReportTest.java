@@ -63,20 +63,20 @@ final class RiskReportTest {
                 .containsExactly(
                         "",
                         "trading is still restricted:",
-                        "  everything: HALTED, cause UNKNOWN",
-                        "    to resume: lockstep command unkill",
-                        "  account 0: HALTED, cause COMMAND",
+                        "  everything: HALTED (UNKNOWN)",
+                        "    to resume: lockstep resume",
+                        "  account 0: HALTED (operator command)",
                         "    to resume: lockstep command --set principal=THEIR-NAME approve 7",
-                        "  strategy maker: HALTED, cause DRAWDOWN",
-                        "    to resume: raise DRAWDOWN_UNITS, then lockstep resume --strategy 2",
-                        "  BTCUSDT.spot#0: HALTED, cause COMMAND",
-                        "    to resume: lockstep command unkill --shard binance:BTCUSDT.spot");
+                        "  strategy maker: HALTED (drawdown limit exceeded)",
+                        "    to resume: raise DRAWDOWN_UNITS, then lockstep resume --strategy maker",
+                        "  BTCUSDT.spot#0: HALTED (operator command)",
+                        "    to resume: lockstep resume --shard binance:BTCUSDT.spot");
     }
 
     @Test
     void shouldReportFullDisks() {
         assertThat(new RiskReport(DIRECTORY, new RiskStatus(List.of(), List.of(), true, List.of())).remaining())
-                .contains("everything: REDUCING, cause LOW_DISK_SPACE");
+                .contains("everything: REDUCING (the members' disks are nearly full)");
     }
 
     @Test
@@ -139,7 +139,7 @@ final class RiskReportTest {
                 Scope.SHARD, 3, TradingState.ACTIVE, StateCause.NULL_VAL, MarketOrigin.SYNTHETIC, Map.of());
 
         assertThat(report(List.of(shard)).remaining())
-                .contains("BTCUSDT.spot#0: REDUCING, cause PRICES_NOT_LIVE (origin SYNTHETIC)");
+                .contains("BTCUSDT.spot#0: REDUCING (the prices are not the exchange's), origin SYNTHETIC");
     }
 
     @Test
@@ -151,7 +151,7 @@ final class RiskReportTest {
                 List.of(new RiskStatus.Recovery(0, 9, 2, true), new RiskStatus.Recovery(1, 0, 0, false)));
         assertThat(new RiskReport(DIRECTORY, status).remaining())
                 .containsSubsequence(
-                        "everything: HALTED, cause LOG_LOSS",
+                        "everything: HALTED (the log may have lost its end)",
                         "account 0 since the halt: 9 fills booked, 2 unknown open orders reported, holdings compared",
                         "account 1",
                         "NOT YET compared",

@@ -50,7 +50,7 @@ final class MonitoringTest extends CellOperator {
         }
         awaitPage("node", "/metrics", SHARD_HALTED + "1.0");
         assertThat(command(0, "unkill"))
-                .contains("BTC/USDT at Binance: HALTED, cause COMMAND", "unkill --shard binance:BTCUSDT.spot")
+                .contains("BTC/USDT at Binance: HALTED (operator command)", "resume --shard binance:BTCUSDT.spot")
                 .doesNotContain("trading is ACTIVE");
         assertThat(command(1, "unkill", "--shard", "0")).contains("the Binance futures account: REDUCING", "approve 1");
         assertThat(command(0, "show"))

@@ -7,6 +7,7 @@ import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.OutboxEntry;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.protection.BlockedLeg;
+import io.lockstep.statemachine.engine.protection.HedgedLegs;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.risk.PendingChange;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
@@ -90,4 +91,6 @@ public interface Answers {
     void ownedPositions(long sessionId, OwnedPosition[] all);
 
     void blockedLegs(long sessionId, Slots<BlockedLeg> legs);
+
+    void hedgedLegs(long sessionId, Slots<HedgedLegs> hedges);
 }

@@ -16,6 +16,7 @@ import io.lockstep.statemachine.engine.portfolio.Flattening;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.portfolio.TradeCommands;
 import io.lockstep.statemachine.engine.protection.BlockedLegs;
+import io.lockstep.statemachine.engine.protection.HedgedLegs;
 import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.risk.ChangeDesk;
 import io.lockstep.statemachine.engine.risk.LossReview;
@@ -203,6 +204,7 @@ final class CommandHandler implements CommandInputs {
     @Override
     public RejectReason onPositionsQuery(long sessionId) {
         out.blockedLegs(sessionId, BlockedLegs.list(state));
+        out.hedgedLegs(sessionId, HedgedLegs.list(state));
         out.ownedPositions(sessionId, new Protection(state).positions());
         return RejectReason.NONE;
     }

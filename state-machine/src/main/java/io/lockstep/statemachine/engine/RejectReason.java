@@ -36,7 +36,7 @@ public enum RejectReason {
     IMPOSSIBLE_TRANSITION("not a valid transition from the order's current state"),
 
     HALTED("trading is halted in one of the order's scopes", "Resume trading first; this needs four-eyes approval."),
-    NO_LIMITS("the shard has no risk limits", "Set the shard's limits in cell.conf and run lockstep command apply."),
+    NO_LIMITS("the shard has no risk limits", "Set the shard's limits in cell.conf and run lockstep apply."),
     NO_GATEWAY("no gateway holds the account's lease", "Start an order gateway for the account."),
     SHARD_IN_DOUBT(
             "the outcome of an order on the shard is unknown: no new risk until it is known",

@@ -20,7 +20,7 @@ public final class HedgeCauses {
                 "the cell may have lost records, and a fill with them. Compare both legs with the exchanges; lockstep command show prints how to resume";
             case SUSPENDED ->
                 "it was one-sided before the upgrade, and sends no order. Run lockstep strategy start " + owner
-                        + ", or lockstep command exit " + owner;
+                        + ", or lockstep strategy exit " + owner;
             case FAILED_HEDGES ->
                 "three hedges have failed. Find the cause in the gateway's log, then run lockstep strategy resume "
                         + owner;

@@ -26,7 +26,7 @@ public enum Obstacle {
     BOT_NO_SELECTION(
             "no process applies its pair list, so it only manages its open trades",
             "List the bot in the deployment file, and run lockstep apply"),
-    KILLED("the kill switch has halted %s, and suspends its stops", "To resume: lockstep command unkill%s"),
+    KILLED("the kill switch has halted %s, and suspends its stops", "To resume: lockstep resume%s"),
     REDUCE_ONLY("an operator has made %s reduce-only", "To resume: lockstep resume%s"),
     DAILY_LOSS_UNTIL_MIDNIGHT(
             "the daily loss limit has halted %s",
@@ -39,7 +39,7 @@ public enum Obstacle {
     RECOVERY("%s is halted after a possible loss of records", "lockstep command show prints how to resume"),
     RESTRICTED("the engine has restricted %s", "lockstep command show prints the cause, and how to resume"),
     LOW_DISK_SPACE("the members' disks are nearly full", "Free disk space"),
-    NO_LIMITS("no limits are set for %s", "Run lockstep command apply"),
+    NO_LIMITS("no limits are set for %s", "Run lockstep apply"),
     NO_GATEWAY("no gateway serves %s", "lockstep status shows whether its gateway is down, or the exchange rejects it"),
     KILL_FILE("a gateway's kill file blocks %s", "Delete the file, which lockstep status names"),
     GATEWAY_NOT_TRADING(
@@ -92,7 +92,7 @@ public enum Obstacle {
         }
         final String first = subjects.getFirst();
         final String cause = reason.replace("%s", list(subjects)) + ". ";
-        final String advice = remedy.replaceAll("(unkill|resume)%s", first.equals(WHOLE_CELL) ? "$1" : "$1 --%s")
+        final String advice = remedy.replace("resume%s", first.equals(WHOLE_CELL) ? "resume" : "resume --%s")
                 .replace("%s", first);
         if (changeId == null) {
             return cause + advice;

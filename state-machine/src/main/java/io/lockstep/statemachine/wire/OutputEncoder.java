@@ -42,6 +42,7 @@ import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.OutboxEntry;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.protection.BlockedLeg;
+import io.lockstep.statemachine.engine.protection.HedgedLegs;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.risk.PendingChange;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
@@ -226,6 +227,11 @@ public final class OutputEncoder extends VenueEncoder implements Outputs {
     @Override
     public void blockedLegs(long sessionId, Slots<BlockedLeg> legs) {
         positions.blocked(sessionId, legs);
+    }
+
+    @Override
+    public void hedgedLegs(long sessionId, Slots<HedgedLegs> hedges) {
+        positions.hedged(sessionId, hedges);
     }
 
     @Override

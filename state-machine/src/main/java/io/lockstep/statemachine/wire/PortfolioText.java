@@ -9,6 +9,7 @@ import io.lockstep.codecs.log.PortfolioDefinedDecoder;
 import io.lockstep.codecs.log.PortfolioQueryDecoder;
 import io.lockstep.codecs.log.ShardStatusQueryDecoder;
 import io.lockstep.codecs.outbox.BlockedLegInfoDecoder;
+import io.lockstep.codecs.outbox.HedgedLegsInfoDecoder;
 import io.lockstep.codecs.outbox.OwnedPositionInfoDecoder;
 import io.lockstep.codecs.outbox.PortfolioLegInfoDecoder;
 import io.lockstep.codecs.outbox.PositionsEndDecoder;
@@ -97,6 +98,9 @@ final class PortfolioText {
         if (templateId == BlockedLegInfoDecoder.TEMPLATE_ID) {
             return blockedLeg(new BlockedLegInfoDecoder().wrap(buffer, body, blockLength, version));
         }
+        if (templateId == HedgedLegsInfoDecoder.TEMPLATE_ID) {
+            return hedgedLegs(new HedgedLegsInfoDecoder().wrap(buffer, body, blockLength, version));
+        }
         if (templateId == PositionsEndDecoder.TEMPLATE_ID) {
             return LogLine.other(
                     "PositionsEnd",
@@ -134,6 +138,15 @@ final class PortfolioText {
                 .forEach(each -> text.append(", " + each.closedBars() + " of " + each.warmupBars() + " bars of "
                         + Unit.NANOSECONDS.format(each.lengthNs())));
         return new LogLine("PortfolioLegInfo", id, LogLine.NO_ORDER, text.toString());
+    }
+
+    private LogLine hedgedLegs(HedgedLegsInfoDecoder m) {
+        return new LogLine(
+                "HedgedLegsInfo",
+                m.firstShardId(),
+                LogLine.NO_ORDER,
+                names.strategy(m.strategyId()) + " hedges " + names.shard(m.firstShardId()) + " with "
+                        + names.shard(m.secondShardId()) + (m.isBalanced() == 0 ? ", unbalanced" : ""));
     }
 
     private LogLine blockedLeg(BlockedLegInfoDecoder m) {

@@ -1,6 +1,7 @@
 package io.lockstep.statemachine.wire;
 
 import io.lockstep.codecs.outbox.BlockedLegInfoEncoder;
+import io.lockstep.codecs.outbox.HedgedLegsInfoEncoder;
 import io.lockstep.codecs.outbox.OwnedPositionInfoEncoder;
 import io.lockstep.codecs.outbox.PortfolioLegInfoEncoder;
 import io.lockstep.codecs.outbox.PositionsEndEncoder;
@@ -14,6 +15,7 @@ import io.lockstep.statemachine.engine.portfolio.ExitKind;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.protection.BlockedLeg;
+import io.lockstep.statemachine.engine.protection.HedgedLegs;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 
 /** Encodes the responses about a shard's position and a portfolio's legs. */
@@ -100,6 +102,19 @@ final class PositionStatusWriter {
                         .wrapAndApplyHeader(out.buffer, 0, out.header)
                         .count(positions.length)
                         .encodedLength());
+    }
+
+    void hedged(long sessionId, Slots<HedgedLegs> hedges) {
+        final HedgedLegsInfoEncoder info = new HedgedLegsInfoEncoder();
+        for (int i = 0; i < hedges.end(); i++) {
+            final HedgedLegs legs = hedges.get(i);
+            info.wrapAndApplyHeader(out.buffer, 0, out.header)
+                    .strategyId(legs.ownerId())
+                    .firstShardId(legs.firstShardId())
+                    .secondShardId(legs.secondShardId())
+                    .isBalanced((short) (legs.isBalanced() ? 1 : 0));
+            out.say(sessionId, info.encodedLength());
+        }
     }
 
     void blocked(long sessionId, Slots<BlockedLeg> legs) {

@@ -107,7 +107,7 @@ final class HedgeHeadlineTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             usdm#1: its account lacks the funds. Deposit | balance 1 USDT 100; venue-margin 1 ISOLATED 5 value 0:10000:0
-            unkill --account 1                           | trading HALTED account 1
+            resume --account 1                           | trading HALTED account 1
             minimum                                      | instrument 1 BINANCE_USDM BTCUSDT min=12
             """)
     void shouldNotTradeWithOneLegBlocked(String expected, String lines) {

@@ -122,8 +122,7 @@ public final class CellRouter {
                             ProblemType.NOT_READY,
                             "trading is halted in " + confirmed.size() + " of " + apis.size()
                                     + " cells, and NOT CONFIRMED in " + String.join(", ", unconfirmed))
-                    .withRemedy(
-                            "Repeat the request, and run lockstep command kill on the machines of those cells' gateways.");
+                    .withRemedy("Repeat the request, and run lockstep kill on the machines of those cells' gateways.");
         }
         return merge(apis.keySet().stream()
                 .map(name -> Objects.requireNonNull(confirmed.get(name)))

@@ -4,8 +4,9 @@
 /** @type {Record<string, string | undefined>} by the API's identifiers */
 let names = {};
 
-/** A command or an option must stay as it can be typed, so the first group is never converted. */
+/** The first group is a command or an option, in which only names that can be typed replace identifiers. */
 const IDENTIFIER = /(\blockstep(?: [^\s,;:]*[^\s,;:.])+|--[a-z-]+[ =]\S+)|(?<![\p{L}\p{N}_:/"'.-])(?:(?:[Tt]he )?[Aa]ccount \d+|[Ss]hard \d+|[\p{L}\p{N}_-]+(?:\.[a-z]+){1,2}(?:#\d+)?|[A-Z]+(?:_[A-Z]+)+)\b/gu;
+const SCOPE_OPTION = /--(?:account \d+|shard \S+#\d+)/g;
 
 /** @param {Record<string, string>} latest */
 export function setNames(latest) {
@@ -25,7 +26,7 @@ export const limitName = (limit, isOfMarket = false) => (isOfMarket && names[`${
 export const withNames = (text) =>
   text.replace(IDENTIFIER, (found, command) => {
     if (command || !found.includes(' ')) {
-      return command ?? limitName(found, text.includes('#'));
+      return command?.replace(SCOPE_OPTION, nameOf) ?? limitName(found, text.includes('#'));
     }
     const key = found.toLowerCase().replace('the ', '');
     const article = key.startsWith('account') ? (/^[A-Z]/.test(found) ? 'The ' : 'the ') : '';

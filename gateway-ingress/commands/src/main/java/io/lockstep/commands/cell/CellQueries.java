@@ -3,6 +3,7 @@ package io.lockstep.commands.cell;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.protection.BlockedLeg;
+import io.lockstep.statemachine.engine.protection.HedgedLegs;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import java.util.List;
@@ -106,4 +107,7 @@ public interface CellQueries {
 
     /** The legs of hedged positions that hold something, and cannot trade. */
     List<BlockedLeg> blockedLegs();
+
+    /** The open hedged positions. */
+    List<HedgedLegs> hedges();
 }

@@ -101,9 +101,7 @@ public record Directory(
 
     /** @throws InvalidCommandException that lists the existing shards */
     public Shard shard(String pairOrNumber) {
-        final List<Shard> named = pairOrNumber.chars().allMatch(Character::isDigit)
-                ? List.of()
-                : ShardName.select(pairOrNumber, shards, Shard::name);
+        final List<Shard> named = shardsNamed(pairOrNumber);
         if (named.stream().map(Shard::name).distinct().count() > 1) {
             throw new InvalidCommandException(
                     Kind.INVALID_VALUE,
@@ -117,6 +115,38 @@ public record Directory(
                         .filter(each -> Integer.toString(each.id()).equals(pairOrNumber))
                         .findFirst())
                 .orElseGet(() -> find(Kind.INVALID_VALUE, "shard", pairOrNumber, shards, this::typedName, Shard::id));
+    }
+
+    /** The shards that a pair can mean; none for a number. */
+    public List<Shard> shardsNamed(String pair) {
+        return pair.chars().allMatch(Character::isDigit) ? List.of() : ShardName.select(pair, shards, Shard::name);
+    }
+
+    /**
+     * @param name an exchange, with {@code -spot} or {@code -futures} if the cell has both accounts there
+     * @throws InvalidCommandException that lists the existing accounts
+     */
+    public int accountId(String name) {
+        final List<DisplayNames.Market> markets = markets();
+        final List<Integer> named = markets.stream()
+                .filter(market -> market.isInAccount(name))
+                .map(market -> shard(market.shardId()).accountId())
+                .distinct()
+                .toList();
+        if (named.size() != 1) {
+            final DisplayNames names = DisplayNames.of(markets);
+            throw new InvalidCommandException(
+                    Kind.INVALID_VALUE,
+                    "account",
+                    "account \"" + name + (named.isEmpty() ? "\" does not exist" : "\" is ambiguous"),
+                    "Use one of "
+                            + shards.stream()
+                                    .map(shard -> names.typedAccount(shard.accountId()))
+                                    .distinct()
+                                    .toList()
+                            + ".");
+        }
+        return named.getFirst();
     }
 
     /** A name that selects only this shard, with the account's number only if another account has the same market. */
@@ -196,7 +226,7 @@ public record Directory(
                         field,
                         field + " \"" + wanted + "\" does not exist",
                         candidates.isEmpty()
-                                ? "The cell has none: run lockstep command apply."
+                                ? "The cell has none: run lockstep apply."
                                 : "Use one of " + candidates.stream().map(name).toList() + "."));
     }
 

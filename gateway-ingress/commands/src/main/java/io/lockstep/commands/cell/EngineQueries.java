@@ -14,6 +14,7 @@ import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.OrderFilters;
 import io.lockstep.statemachine.engine.protection.BlockedLeg;
 import io.lockstep.statemachine.engine.protection.BlockedLegs;
+import io.lockstep.statemachine.engine.protection.HedgedLegs;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
@@ -207,5 +208,10 @@ public final class EngineQueries implements CellQueries {
     @Override
     public List<BlockedLeg> blockedLegs() {
         return read(state -> all(BlockedLegs.list(state)).toList());
+    }
+
+    @Override
+    public List<HedgedLegs> hedges() {
+        return read(state -> all(HedgedLegs.list(state)).toList());
     }
 }

@@ -1,5 +1,6 @@
 package io.lockstep.commands.validation;
 
+import io.lockstep.codecs.DisplayNames;
 import io.lockstep.codecs.Unit;
 import io.lockstep.commands.InvalidCommandException;
 import io.lockstep.commands.InvalidCommandException.Kind;
@@ -86,6 +87,13 @@ final class Arguments {
         return (int) parse(field, text, COUNT, 0, MAX_ID);
     }
 
+    /** Queries the directory only for a name. */
+    int accountId(String nameOrNumber, CellQueries cell) {
+        return DisplayNames.isAccountName(nameOrNumber)
+                ? cell.directory().accountId(nameOrNumber)
+                : id("account", nameOrNumber);
+    }
+
     /**
      * Parses a strategy parameter or a limit.
      *
@@ -139,7 +147,7 @@ final class Arguments {
         } else if (strategy != null) {
             return Target.of(cell.directory().anyStrategy(strategy));
         }
-        return account == null ? Target.EVERYTHING : Target.account(id("account", account));
+        return account == null ? Target.EVERYTHING : Target.account(accountId(account, cell));
     }
 
     void exclude(String field, @Nullable Object value, String otherField, @Nullable Object otherValue) {

@@ -116,8 +116,7 @@ public final class CommandValidator {
 
     /** The reduce-only market orders that would close a position now; none if it is flat. */
     public List<ValidOrder> closingOrders(ClosePosition close) {
-        return new OrderValidator(cell, new Arguments(conventions))
-                .closingOrders(cell.directory().shard(close.shard()));
+        return new OrderValidator(cell, new Arguments(conventions)).closingOrders(ClosedShard.of(cell, close.shard()));
     }
 
     /** The scope that a command applies to. */

@@ -7,6 +7,7 @@ import io.lockstep.statemachine.engine.hedge.CoinMultiples;
 import io.lockstep.statemachine.engine.strategy.arbitrage.PairStrategy;
 import io.lockstep.statemachine.headline.HedgeCauses;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Explains why a command cannot have its effect on a hedged position. */
 final class HedgeMessages {
@@ -22,6 +23,15 @@ final class HedgeMessages {
                         + HedgeCauses.explain(leg.reason().name(), strategy.name())
                         + ". The exit continues by itself once that leg can trade.")
                 .toList();
+    }
+
+    /** The end of the summary of a close: the legs that follow the closed shard. */
+    static String followers(CellQueries cell, Directory.Shard closed) {
+        return cell.hedges().stream()
+                .filter(hedge -> hedge.hasLeg(hedge.ownerId(), closed.id()))
+                .map(hedge -> hedge.firstShardId() == closed.id() ? hedge.secondShardId() : hedge.firstShardId())
+                .map(id -> "; the hedged leg on " + cell.directory().shard(id).name() + " follows once it can trade")
+                .collect(Collectors.joining());
     }
 
     /** The rule by which the engine rejects an included pair on these shards. */

@@ -39,7 +39,7 @@ final class LedgerValidator {
             return correctPosition(correct, cell.directory().shard(shard), reason);
         }
         final int accountId =
-                arguments.id("account", arguments.require("account", correct.account(), "correcting a wallet"));
+                arguments.accountId(arguments.require("account", correct.account(), "correcting a wallet"), cell);
         final String asset = arguments.require("asset", correct.asset(), "correcting a wallet");
         arguments.exclude("price", correct.price(), "account", accountId);
         if (cell.directory().level() < SINCE_LEVEL) {
@@ -93,7 +93,7 @@ final class LedgerValidator {
 
     ValidCommand tolerance(SetTolerance set) {
         requireLevel("a tolerance for one wallet");
-        final CellQueries.Wallet wallet = wallet(arguments.id("account", set.account()), set.asset());
+        final CellQueries.Wallet wallet = wallet(arguments.accountId(set.account(), cell), set.asset());
         final Unit unit = Unit.money(wallet.asset());
         final long units =
                 arguments.parse("amount", set.amount().replaceFirst("^\\+(?=[0-9])", ""), unit, 0, Long.MAX_VALUE);

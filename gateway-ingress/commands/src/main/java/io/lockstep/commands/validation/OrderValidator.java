@@ -162,7 +162,7 @@ final class OrderValidator {
     }
 
     ValidCommand close(ClosePosition close) {
-        final Directory.Shard shard = cell.directory().shard(close.shard());
+        final Directory.Shard shard = ClosedShard.of(cell, close.shard());
         final CellQueries.ShardStatus status = status(shard);
         final List<ValidOrder> orders = closingOrders(shard, status);
         final long positionLots = Math.abs(status.positionLots());
@@ -189,7 +189,7 @@ final class OrderValidator {
                         orders.stream().map(ValidOrder::input).toList(),
                         "closing " + shard.name(),
                         orders.getFirst().terms().side() + " " + shard.quantityText(lots) + " on " + shard.name()
-                                + " at market, reduce-only")
+                                + " at market, reduce-only" + HedgeMessages.followers(cell, shard))
                 .withRemedy(
                         RejectReason.REDUCE_ONLY,
                         "The position has changed, or open orders already close a part of it. Cancel them, then close it again.");

@@ -30,7 +30,7 @@ record RetirementValidator(CellQueries cell, Arguments arguments) {
                 .withRemedy(
                         RejectReason.IN_USE,
                         strategy != null
-                                ? "Close its positions with command exit, and stop it. Stop a supervised bot with bot stop."
+                                ? "Close its positions with lockstep strategy exit, and stop it. Stop a supervised bot with bot stop."
                                 : "Close its position and cancel its orders. Then retire its strategies, or remove it from them.");
     }
 }

@@ -45,7 +45,7 @@ record VenueValidator(CellQueries cell, Arguments arguments) {
 
     ValidCommand accept(AcceptBalances accept) {
         directory("accepting balances");
-        final int accountId = arguments.id("account", accept.account());
+        final int accountId = arguments.accountId(accept.account(), cell);
         final String reason = LedgerValidator.reason(accept.reason());
         final String amounts = cell.wallets().stream()
                 .filter(each -> each.accountId() == accountId && each.differenceUnits() != 0)
@@ -61,7 +61,7 @@ record VenueValidator(CellQueries cell, Arguments arguments) {
                 .withRemedy(
                         RejectReason.WRONG_STATE,
                         amounts.isEmpty()
-                                ? "No wallet differs. To resume, use unkill --account " + accountId + "."
+                                ? "No wallet differs. To resume, run lockstep resume --account " + accountId + "."
                                 : "The difference was measured while the account was trading. Repeat the command in 20 s.");
     }
 

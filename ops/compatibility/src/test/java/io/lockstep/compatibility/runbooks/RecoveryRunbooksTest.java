@@ -37,7 +37,7 @@ final class RecoveryRunbooksTest {
 
     private static void noOrders(PackagedCell cell, Runbook page) throws Exception {
         cell.run("lockstep kill --shard 0");
-        assertThat(cell.run(page.command("command show"))).contains("COMMAND", "unkill --shard");
+        assertThat(cell.run(page.command("command show"))).contains("COMMAND", "resume --shard");
         cell.run("lockstep command submit --shard 0 BUY 0.01", 1);
         cell.awaitOutput(page.command("engine_refused"), "HALTED");
         approve(cell, page, "approve 1", page.command("unkill"));

@@ -24,6 +24,7 @@ import io.lockstep.statemachine.engine.risk.TermsChange;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
+import io.lockstep.statemachine.headline.HaltCauses;
 import io.lockstep.statemachine.wire.Names;
 import io.lockstep.statemachine.wire.OwnedPositions;
 import java.util.List;
@@ -111,7 +112,7 @@ final class RiskConditions {
                 isHalted ? Severity.CRITICAL : Severity.WARNING,
                 labels.of(scope.kind(), scope.id()),
                 "Trading " + (isHalted ? "halted" : "reduce-only") + " on " + name(scope)
-                        + (cause == null ? "" : ": " + describe(cause)),
+                        + (cause == null ? "" : ": " + HaltCauses.describe(cause)),
                 loss
                         + (isHalted
                                 ? "Open orders are cancelled and new orders are rejected. Positions stay open."
@@ -150,23 +151,6 @@ final class RiskConditions {
                 + (backstop.lots() == 0
                         ? "unprotected"
                         : "backstop " + names.price(id, backstop.ticks()) + " for " + names.coins(id, backstop.lots()));
-    }
-
-    private static String describe(StateCause cause) {
-        return switch (cause) {
-            case COMMAND -> "operator command";
-            case DIFFERENCE -> "ledger difference";
-            case EXCHANGE_MADE_FILL -> "liquidation or deleveraging by the venue";
-            case LEDGER_FULL -> "ledger overflow";
-            case DAILY_LOSS -> "daily loss limit exceeded";
-            case DRAWDOWN -> "drawdown limit exceeded";
-            case REPEATED_EXECUTIONS -> "fill rate limit exceeded";
-            case GATE_CLOSED -> "the gateway's pre-trade check failed";
-            case LOG_LOSS -> "the log may have lost its end";
-            case SEND_JOURNAL_LOSS -> "a gateway lost its send journal";
-            case BACKSTOP_MISSING -> "the venue rejects or cancels its backstop";
-            case PASS_LIMIT -> "an engine defect kept changing its orders";
-        };
     }
 
     /** A halt reports the loss itself, so a halted scope keeps this alert but does not open it. */

@@ -205,7 +205,7 @@ final class CellChecks {
                 new CellChanges(new Commands(desk, operator.timeoutNs()), CellConfig.load(deployment.file(), List.of()))
                         .differences()
                         .forEach(line -> findings.warn(
-                                LIMITS, "not applied: " + line, "run lockstep command apply, or correct the file"));
+                                LIMITS, "not applied: " + line, "run lockstep apply, or correct the file"));
             }
         } catch (IOException | RuntimeException e) {
             findings.warn(
@@ -233,7 +233,7 @@ final class CellChecks {
             findings.warn(
                     BACKSTOPS,
                     "the file sets no backstops, so no stop works while the cell is down",
-                    "at behaviour level 8, add cell.backstop = \"1%\" and run lockstep command apply: ops/docs/trading/backstops.md");
+                    "at behaviour level 8, add cell.backstop = \"1%\" and run lockstep apply: ops/docs/trading/backstops.md");
         }
         findings.otherwiseOk(BACKSTOPS, distance + " beyond each stop");
     }

@@ -16,6 +16,7 @@ import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.redundancy.Redundancy;
 import io.lockstep.process.status.StatusJson;
 import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
+import io.lockstep.statemachine.headline.HaltCauses;
 import io.lockstep.statemachine.headline.Headline;
 import io.lockstep.statemachine.headline.HedgeFigures;
 import io.lockstep.statemachine.headline.HedgeLines;
@@ -240,7 +241,7 @@ public record CellStatus(
                 .filter(each -> !each.isShownBy(hedges))
                 .forEach(each -> lines.accept("position: " + each.text()));
         HedgeLines.of(netPositions, hedges).forEach(lines);
-        restrictions.forEach(restriction -> lines.accept("trading: " + restriction));
+        restrictions.forEach(restriction -> lines.accept("trading: " + HaltCauses.in(restriction)));
         warnings.forEach(warning -> lines.accept("warning: " + warning));
         processes.forEach(row -> row.warnings().forEach(warning -> lines.accept(row.label() + ": " + warning)));
     }

@@ -43,7 +43,7 @@ public final class StatusMain extends DeploymentCommand {
     @Option(
             names = "--processes-only",
             description =
-                    "For --wait and the exit code, only the processes must be ready. Use it before the first command apply.")
+                    "For --wait and the exit code, only the processes must be ready. Use it before the first apply.")
     private boolean checksOnlyProcesses;
 
     private boolean isSatisfied(CellStatus status) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Whether a cell can trade. A gateway's own readiness does not show this, because a standby is ready too. */
 final class TradingState {
-    static final String NO_ACCOUNTS = "the cell has no shards yet; lockstep command apply creates them";
+    static final String NO_ACCOUNTS = "the cell has no shards yet; lockstep apply creates them";
     static final String NO_STATUS = "the leader did not return its status, so the state of trading is unknown";
 
     private final @Nullable TradingStatus status;

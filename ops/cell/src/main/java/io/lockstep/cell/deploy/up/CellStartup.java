@@ -184,7 +184,7 @@ record CellStartup(Launcher launcher, UpOutput output) {
         try {
             if (deployment.mode() == null && !new LocalCell(deployment).isOnPaper()) {
                 output.print(
-                        "the cell is not on the paper venue, so its strategies are started only by lockstep command apply");
+                        "the cell is not on the paper venue, so its strategies are started only by lockstep apply");
                 return false;
             }
             if (deployment.all(ProcessKind.MEMBER).getFirst().isLocal()) {
@@ -195,7 +195,7 @@ record CellStartup(Launcher launcher, UpOutput output) {
             }
             return true;
         } catch (IOException | ConfigException e) {
-            output.print("the section cell was not applied; run lockstep command apply. " + e.getMessage());
+            output.print("the section cell was not applied; run lockstep apply. " + e.getMessage());
             return false;
         }
     }
