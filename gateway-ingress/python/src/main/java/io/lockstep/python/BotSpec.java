@@ -172,11 +172,18 @@ public record BotSpec(
      * @throws BotException at the line of the symbols, if one is missing or ambiguous
      */
     public <T> List<T> select(List<T> candidates, Function<T, InstrumentName> nameOf) throws BotException {
+        return select(candidates, nameOf, List.of());
+    }
+
+    /** @param traded the bot's present instruments, which a symbol keeps if the cell has gained an exchange that fits it too */
+    public <T> List<T> select(List<T> candidates, Function<T, InstrumentName> nameOf, List<T> traded)
+            throws BotException {
+        final List<InstrumentName> own = traded.stream().map(nameOf).toList();
         final List<InstrumentName> names = candidates.stream().map(nameOf).toList();
         final List<T> selected = new ArrayList<>();
         for (final String symbol : symbols) {
             final InstrumentName name =
-                    resolve(symbol, names.stream().distinct().toList());
+                    resolve(symbol, names.stream().distinct().toList(), own);
             final T found = candidates.get(names.indexOf(name));
             if (selected.contains(found)) {
                 throw new BotException(
@@ -187,12 +194,13 @@ public record BotSpec(
         return symbols.isEmpty() ? preferring(candidates, each -> isAtOwnExchange(nameOf.apply(each))) : selected;
     }
 
-    private InstrumentName resolve(String symbol, List<InstrumentName> known) throws BotException {
+    private InstrumentName resolve(String symbol, List<InstrumentName> known, List<InstrumentName> own)
+            throws BotException {
         final InstrumentName typed = InstrumentName.parseOrLiteral(symbol);
         final List<InstrumentName> matching =
                 preferring(known.stream().filter(typed::matches).toList(), this::isAtOwnExchange);
-        final List<InstrumentName> found =
-                typed.select(preferring(matching, each -> !each.isDerivative()), each -> each);
+        final List<InstrumentName> found = preferring(
+                typed.select(preferring(matching, each -> !each.isDerivative()), each -> each), own::contains);
         if (found.size() != 1) {
             throw new BotException(symbolsLocation + (found.isEmpty() ? ": unknown" : ": ambiguous") + " symbol "
                     + symbol + ": use one of " + text(found.isEmpty() ? known : found));

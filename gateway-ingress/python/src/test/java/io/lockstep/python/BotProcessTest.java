@@ -60,6 +60,9 @@ final class BotProcessTest {
             assertThatThrownBy(() -> select(spec, "BTCUSDT spot", "ETHUSDT linear", "ETH-USDT-SWAP okx"))
                     .hasMessageEndingWith(
                             "ambiguous symbol ETHUSDT.usdm: use one of ETHUSDT.linear, ETH-USDT-SWAP.okx");
+            final List<String> traded = List.of("BTCUSDT.okx", "ETH-USDT-SWAP.okx");
+            final List<String> all = List.of("BTCUSDT.bybit", "ETHUSDT.linear", "BTCUSDT.okx", "ETH-USDT-SWAP.okx");
+            assertThat(spec.select(all, ShardName::instrument, traded)).isEqualTo(traded);
             assertThatThrownBy(() -> select(spec, "BTCUSDT swap", "ETHUSDT spot"))
                     .hasMessageEndingWith(
                             "idle.py:5: unknown symbol ETHUSDT.usdm: use one of BTCUSDT.usdm, ETHUSDT.spot");

@@ -55,6 +55,23 @@ final class StrategyTypesTest {
         new ReleasedList("strategies").check(today);
     }
 
+    /**
+     * A stored strategy may have a method of any name. A new callback would call it by accident, or fail on a private one, unless
+     * one of its parameters has a type that no release had.
+     */
+    @Test
+    void shouldAddNoCallbackThatAStoredStrategyCouldHaveDeclared() throws IOException {
+        final Set<String> released = new ReleasedList("strategies").items();
+        for (Class<?> implemented : List.of(Strategy.class, PortfolioStrategy.class)) {
+            assertThat(implemented.getMethods())
+                    .isNotEmpty()
+                    .filteredOn(method -> !released.contains(item(shortName(implemented), method)))
+                    .allMatch(method -> Arrays.stream(method.getParameterTypes())
+                            .anyMatch(type ->
+                                    TYPE.matcher(type.getName()).matches() && !released.contains(shortName(type))));
+        }
+    }
+
     private void collect(Class<?> type) throws IllegalAccessException {
         final String name = shortName(type);
         today.add(name);
@@ -74,16 +91,23 @@ final class StrategyTypesTest {
     }
 
     private void collect(String name, Method method) {
-        final String signature = method.getName()
+        today.add(item(name, method));
+        if (Modifier.isAbstract(method.getModifiers())
+                && (name.startsWith("strategy.") || method.getDeclaringClass() == PortfolioStrategy.class)) {
+            today.add(name + " needs " + signature(method));
+        }
+    }
+
+    private String item(String name, Method method) {
+        return name + (Modifier.isStatic(method.getModifiers()) ? " static " : ".") + signature(method) + ": "
+                + shortName(method.getGenericReturnType());
+    }
+
+    private String signature(Method method) {
+        return method.getName()
                 + Arrays.stream(method.getGenericParameterTypes())
                         .map(this::shortName)
                         .collect(Collectors.joining(", ", "(", ")"));
-        today.add(name + (Modifier.isStatic(method.getModifiers()) ? " static " : ".") + signature + ": "
-                + shortName(method.getGenericReturnType()));
-        if (Modifier.isAbstract(method.getModifiers())
-                && (name.startsWith("strategy.") || method.getDeclaringClass() == PortfolioStrategy.class)) {
-            today.add(name + " needs " + signature);
-        }
     }
 
     private static boolean isPromised(Method method) {

@@ -72,7 +72,8 @@ public record BotDefinition(BotSpec spec, String name, String kind, long shortes
      */
     public List<Directory.Shard> shards(BotRegistry registry, List<Integer> accounts) throws IOException {
         final List<Directory.Shard> candidates = registry.shards(accounts);
-        final List<Directory.Shard> shards = spec.select(candidates, shard -> ShardName.instrument(shard.name()));
+        final List<Directory.Shard> shards =
+                spec.select(candidates, shard -> ShardName.instrument(shard.name()), registry.shardsOf(name));
         for (final Directory.Shard shard : shards) {
             final List<Directory.Shard> same = candidates.stream()
                     .filter(each -> each.instrumentId() == shard.instrumentId())

@@ -10,6 +10,7 @@ import io.lockstep.cell.deploy.GoLiveMain;
 import io.lockstep.cell.deploy.InitMain;
 import io.lockstep.cell.deploy.doctor.Doctor;
 import io.lockstep.cell.deploy.doctor.DoctorMain;
+import io.lockstep.cell.deploy.upgrade.UpgradeMain;
 import io.lockstep.codecs.FreePorts;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.log.Venue;
@@ -261,6 +262,17 @@ final class TradingTest {
         append("trading.strategies.buy-dips.parameters.capital = 500");
         assertThatThrownBy(new DerivedCell(Trading.load(file()))::requireUnambiguousBots)
                 .hasMessageContainingAll("ambiguous symbol ETHUSDT", "ETHUSDT.bybit");
+    }
+
+    @Test
+    void shouldNotUpgradeWithAStrategyThatThisReleaseCannotLoad() throws IOException {
+        final Path jar = Files.copy(build.resolve("idle.jar"), directory.resolve("own.jar"));
+        Cli.run(new InitMain(), directory.toString(), "--strategy=" + jar, "--pairs=BTC/USDT")
+                .expect(0);
+        Files.writeString(jar, "not a jar");
+
+        assertThat(Cli.run(new UpgradeMain(), "--config", file().toString()).expect(2))
+                .contains("own.jar", "nothing was restarted");
     }
 
     /** Returns the output, and writes the settled capital to the file. */
