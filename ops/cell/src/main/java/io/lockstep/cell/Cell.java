@@ -317,10 +317,6 @@ public final class Cell implements AutoCloseable {
         return CellReport.ledgerIn(directory);
     }
 
-    public URI venueUrl() {
-        return URI.create("http://" + deployment.addresses(ProcessKind.VENUE).getFirst());
-    }
-
     /** In the order of their numbers, which begin at 1. */
     public List<CellProcess> gateways() {
         return gateways;

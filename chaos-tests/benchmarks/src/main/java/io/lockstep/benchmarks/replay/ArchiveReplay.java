@@ -34,7 +34,6 @@ final class ArchiveReplay implements AutoCloseable {
     private long recordingId = -1;
     private long startPosition;
     private long stopPosition;
-    private long fragments;
 
     ArchiveReplay(Path archiveDirectory) throws IOException {
         archive = Archive.launch(new Archive.Context()
@@ -83,7 +82,7 @@ final class ArchiveReplay implements AutoCloseable {
 
     /** @return how long it took */
     long runNs() {
-        final FragmentHandler handler = (buffer, offset, length, header) -> fragments++;
+        final FragmentHandler handler = (_, _, _, _) -> {};
         final long beganNs = System.nanoTime();
         try (Subscription subscription =
                 client.replay(recordingId, startPosition, stopPosition - startPosition, IPC, REPLAY_STREAM)) {
@@ -99,11 +98,6 @@ final class ArchiveReplay implements AutoCloseable {
             }
         }
         return System.nanoTime() - beganNs;
-    }
-
-    /** Of all replays. */
-    long fragments() {
-        return fragments;
     }
 
     @Override

@@ -42,10 +42,6 @@ public final class OrderEdits {
         order.extremeTicks = ticks;
     }
 
-    public static void setPartnerId(SyntheticOrder order, long orderId) {
-        order.partnerId = orderId;
-    }
-
     public static void setChildId(SyntheticOrder order, long orderId) {
         order.childId = orderId;
     }

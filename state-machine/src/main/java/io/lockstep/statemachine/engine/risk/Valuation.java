@@ -56,12 +56,11 @@ public final class Valuation {
         sums.invalidate();
     }
 
-    /** What an amount of an asset is worth. */
-    public long inReporting(int assetId, long units) {
-        return inReporting(assetId, units, false);
-    }
-
-    /** @param atAnyAge whether the last price counts, however old, if there is no fresh one */
+    /**
+     * What an amount of an asset is worth.
+     *
+     * @param atAnyAge whether the last price counts, however old, if there is no fresh one
+     */
     public long inReporting(int assetId, long units, boolean atAnyAge) {
         if (reportingAssetId == Assets.NONE || assetId == reportingAssetId || units == 0 || units == Money.OVERFLOW) {
             return units;

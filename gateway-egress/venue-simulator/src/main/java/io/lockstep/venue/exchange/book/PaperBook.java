@@ -273,10 +273,6 @@ public final class PaperBook {
         return displayed(side.opposite()).bestTicks(basis());
     }
 
-    long queueAheadLots(PaperOrder order) {
-        return ours(order.terms().side()).queueAheadLots(order);
-    }
-
     /** The market's update number that the depth holds; 0 while none is known. */
     public long depthSequence() {
         return isDepthKnown ? depthSequence : 0;

@@ -63,16 +63,6 @@ final class RestingOrders {
         return resting.isEmpty();
     }
 
-    /** The market's quantity before an order; for the state of it, not for deciding. */
-    long queueAheadLots(PaperOrder order) {
-        for (final Resting each : resting) {
-            if (each.order == order) {
-                return each.queueAheadLots;
-            }
-        }
-        throw new IllegalStateException("order " + order.orderId() + " is not resting in this book");
-    }
-
     /** The market displays this much at a price: whoever of the queue is gone was, at least in part, before us. */
     void onDisplayed(long priceTicks, long lots, long sequence) {
         for (final Resting each : resting) {
