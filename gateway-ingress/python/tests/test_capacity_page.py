@@ -1,6 +1,5 @@
 """The capacity page's tables follow from the performance page. LOCKSTEP_REWRITE=1 recalculates them."""
 
-import math
 import os
 import re
 
@@ -38,12 +37,13 @@ def unit_costs() -> list[str]:
 
 
 def extrapolation() -> list[str]:
-    rate, cores = cell("market events a second", 2)[0], cell("cores: members", 2)
-    log_bytes = rate * cell("log bytes for an event", 2)[0]
+    """Starts from the first column of `bench scale`: the rate that a two-core machine sustains."""
+    rate, cores = cell("market events a second")[0], cell("cores: members")
+    log_bytes = rate * cell("log bytes for an event")[0]
     rows = {
         "market events a second": lambda times: f"{times * rate:,.0f}",
-        "cells, at least": lambda times: math.ceil(times * rate / cell("messages a second at", 2)[0]),
-        "cores for all processes, with the paper venue": lambda times: f"{times * sum(cores):.3g}",
+        "cells, if each has two cores": str,
+        "cores in use, with the paper venue": lambda times: f"{times * sum(cores):.3g}",
         "of which the members": lambda times: f"{times * cores[0]:.3g}",
         "GB of log a day, for each of the three copies": lambda times: f"{times * log_bytes * 86_400 / 1e9:,.0f}",
         "Mbit/s of replication to two followers": lambda times: f"{times * log_bytes * 2 * 8 / 1e6:,.0f}",

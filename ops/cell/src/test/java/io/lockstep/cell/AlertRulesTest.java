@@ -59,7 +59,7 @@ final class AlertRulesTest {
     @Test
     void shouldUseOnlyDocumentedMetrics() throws IOException {
         final String manual = read(
-                "docs/operations/monitoring.md",
+                "docs/reference/metrics.md",
                 "docs/integrations/connect.md",
                 "docs/operations/backup.md",
                 "docs/operations/several-cells.md",
