@@ -106,10 +106,9 @@ final class InstrumentSweepTest {
 
     @Test
     void shouldListEveryReasonInTheManual() throws IOException {
-        final String runbook = Files.readString(Path.of("../runbooks/no-orders.md"));
+        final String page = Files.readString(Path.of("../docs/reference/unreadable-data.md"));
 
-        assertThat(runbook.substring(
-                        runbook.indexOf("## Unsupported trading rules"), runbook.indexOf("## A symbol is skipped")))
+        assertThat(page.substring(page.indexOf("## Trading rules"), page.indexOf("## A symbol is skipped")))
                 .contains(REASONS);
     }
 

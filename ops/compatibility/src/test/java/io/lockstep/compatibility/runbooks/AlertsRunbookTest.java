@@ -41,6 +41,7 @@ final class AlertsRunbookTest {
                 runner { members = ${deployment.members}, principals = secrets/operator, beside-gateway = true, offline = true, http-port = 0 }
                 """.formatted(HOST, edgePort));
             resumeAStrategy(cell);
+            endAHalt(cell);
             limitLosses(cell);
             keepAStopAndClose(cell);
             assertThat(cell.run(page.command("snapshot"))).contains("snapshot");
@@ -61,8 +62,16 @@ final class AlertsRunbookTest {
         cell.awaitOutput(page.command("show"), "maker-btc-spot[^\n]*RUNNING");
     }
 
+    private void endAHalt(PackagedCell cell) throws IOException {
+        cell.run("lockstep halt");
+        final String change = cell.request(page.command("lockstep resume"));
+        cell.run("lockstep command --set principal=operator-2 approve " + change);
+        assertThat(cell.run(page.command("show"))).contains("halts: none");
+        assertThat(cell.run(page.command("lockstep logs"))).contains("member-0");
+    }
+
     private void limitLosses(PackagedCell cell) throws Exception {
-        cell.run(page.command("limit DAILY_LOSS"));
+        cell.run(page.command("limit daily-loss"));
         cell.run(page.command("exit", "NAME", "maker-btc-spot"));
         cell.awaitOutput(page.command("show"), "(?s)maker-btc-spot[^\n]*STOPPED.*daily-loss +500");
     }
@@ -73,7 +82,7 @@ final class AlertsRunbookTest {
         cell.run("lockstep command cancel-all --keep-exits");
         Await.until("the cancellation", () -> cell.has("cancelled", order));
         assertThat(cell.run(page.command("show"))).containsPattern("stop 58000.* ARMED");
-        cell.run(page.command("close", "SHARD", "1"));
+        cell.run(page.command("close", "BTCUSDT", "BTC/USDT:USDT"));
         Await.until("the closed position", () -> !cell.run(page.command("show")).contains("stop 58000"));
         assertThat(cell.run(page.command("pnl"))).contains("by hand");
     }

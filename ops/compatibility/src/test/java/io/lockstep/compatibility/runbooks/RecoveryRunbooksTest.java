@@ -40,7 +40,7 @@ final class RecoveryRunbooksTest {
         assertThat(cell.run(page.command("command show"))).contains("COMMAND", "resume --shard");
         cell.run("lockstep command submit --shard 0 BUY 0.01", 1);
         cell.awaitOutput(page.command("engine_refused"), "HALTED");
-        approve(cell, page, "approve 1", page.command("unkill"));
+        approve(cell, page, "approve 1", page.command("lockstep resume"));
         assertThat(cell.run(page.command("archive log"))).contains("HALTED");
         assertThat(cell.run(page.command("for port"))).contains("LEADER", "FOLLOWER");
         assertThat(cell.run(page.command(":20110"))).contains("\"trading\":true");
@@ -70,7 +70,7 @@ final class RecoveryRunbooksTest {
                 VenueLedgerFile.parse(cell.facts("order").getFirst());
         final String order = Long.toString(Long.parseLong(sent.clientOrderId().split("-", -1)[3], 36));
         final String minute = Instant.EPOCH.plusNanos(sent.timeNs()).toString().substring(0, 16);
-        cell.run(page.command("mkdir"));
+        cell.run(page.command("mkdir", "data/live", "data"));
         assertThat(cell.run(page.command("archive why", "42", order))).contains("maker-btc-spot");
         assertThat(cell.run(page.command("--order", "42", order))).contains("order " + order);
         final String period = page.command(
@@ -94,7 +94,7 @@ final class RecoveryRunbooksTest {
         cell.run("lockstep kill --shard 1"); // as a position difference would
         cell.run("lockstep command drop " + cell.request(page.command("correct --shard")));
         approve(cell, page, "approve 7", page.command("tolerance"));
-        approve(cell, page, "approve 8", page.command("unkill"));
+        approve(cell, page, "approve 8", page.command("lockstep resume"));
         cell.awaitTrading();
         page.assertAllUsedExcept();
     }

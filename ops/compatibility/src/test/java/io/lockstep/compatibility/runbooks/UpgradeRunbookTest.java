@@ -46,7 +46,7 @@ final class UpgradeRunbookTest {
             final boolean hasNewLevel = !cell.run("lockstep command show").contains("behaviour level " + Levels.NEWEST);
 
             cell.run(page.command("certify"));
-            cell.run(page.command("backup --from"));
+            cell.run(page.command("backup --from", "data/live", "data"));
             swapAndRestart(cell, page);
             awaitFill(connectors, "swing", Instant.now());
             swapAndRestart(cell, page); // the rollback
