@@ -148,7 +148,7 @@ final class ExportCommandTest {
     @Test
     void shouldStandInTheManual() throws IOException {
         final String manual =
-                Files.readString(Path.of(System.getProperty("lockstep.root", ".."), "ops/docs/trading/incidents.md"));
+                Files.readString(Path.of(System.getProperty("lockstep.root", ".."), "ops/docs/reference/ledger.md"));
         for (final String table : List.of("orders", "fills", "ledger", "positions", "market", "decisions")) {
             rows(table, null);
             final String columns = header.replaceFirst("time,position,", "`").replace(",", "`, `") + "` |";
