@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 final class SimulationTest {
     private static final Path FOUND = Path.of("src/test/resources/simulate/seeds.txt");
-    private static final Path PLANTED = Path.of("../../ops/docs/development/planted-defects.md");
+    private static final Path PLANTED = Path.of("src/test/resources/simulate/checker-seeds.txt");
 
     /**
      * All that a JVM may do otherwise: nothing is compiled, another collector, every object has the same identity hash, and
@@ -216,19 +216,19 @@ final class SimulationTest {
     @Timeout(value = 600, unit = TimeUnit.SECONDS)
     @Tag("long")
     void shouldNeedEachChecker() throws IOException {
-        final String manual = Files.readString(PLANTED);
+        final String table = Files.readString(PLANTED);
         final List<Mutant> listed = Stream.of(Mutant.values())
-                .filter(each -> manual.contains("| " + each.checker() + " | " + each + " |"))
+                .filter(each -> table.contains("\n" + each.checker() + " " + each + " "))
                 .toList();
-        assertThat(CheckerTable.seek(listed, checker -> seedIn(manual, checker), CHECKER_SEEDS, 2, System.out::println)
+        assertThat(CheckerTable.seek(listed, checker -> seedIn(table, checker), CHECKER_SEEDS, 2, System.out::println)
                         .needless())
                 .isEmpty();
     }
 
     /** Where a search from seed 1 has ended: the worlds before it need not be run in each build. */
-    private static long seedIn(String manual, Checker checker) {
-        final Matcher row = Pattern.compile("(?m)^\\| " + checker + " \\| \\w+ \\| (\\d+) \\|$")
-                .matcher(manual);
+    private static long seedIn(String table, Checker checker) {
+        final Matcher row =
+                Pattern.compile("(?m)^" + checker + " \\w+ (\\d+)$").matcher(table);
         assertThat(row.find()).as("%s has a row for %s", PLANTED, checker).isTrue();
         return Long.parseLong(row.group(1));
     }
