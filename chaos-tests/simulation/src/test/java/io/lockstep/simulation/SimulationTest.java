@@ -227,8 +227,7 @@ final class SimulationTest {
 
     /** Where a search from seed 1 has ended: the worlds before it need not be run in each build. */
     private static long seedIn(String table, Checker checker) {
-        final Matcher row =
-                Pattern.compile("(?m)^" + checker + " \\w+ (\\d+)$").matcher(table);
+        final Matcher row = Pattern.compile("(?m)^" + checker + " \\w+ (\\d+)$").matcher(table);
         assertThat(row.find()).as("%s has a row for %s", PLANTED, checker).isTrue();
         return Long.parseLong(row.group(1));
     }
