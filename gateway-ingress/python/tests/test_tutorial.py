@@ -81,5 +81,8 @@ def test_the_readme(engine: Engine, wheel_user: UserEnvironment) -> None:
                 engine.run(*arguments)
             elif arguments == ["demo"]:
                 shell.run(Step("lockstep demo --for 5s --data-dir data/demo", "nothing lost"))
+            elif arguments == ["up"]:
+                shell.run(Step(step.command, "running as"))
+                shell.stop("up")  # the reader's Ctrl-C
             else:
-                shell.run(Step(step.command, "running as" if arguments == ["up"] else step.shown))
+                shell.run(step)
