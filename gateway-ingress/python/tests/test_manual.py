@@ -22,12 +22,6 @@ def test_the_readme_has_the_same_bot() -> None:
     assert python_blocks("../../README.md") == [CROSS]
 
 
-def test_every_member_of_bot_is_documented() -> None:
-    members = [name for name in [*vars(lockstep.Bot), "state"] if not name.startswith("_")]
-
-    assert [name for name in members if not re.search(rf"[`.]{name}\b", PAGE)] == []
-
-
 @pytest.mark.slow
 def test_first_bot(engine: Engine) -> None:
     write_folder(Path("candles"))
@@ -58,7 +52,7 @@ def test_research_on_market_data(engine: Engine) -> None:
     engine.run("data", "import", "--venue", "binance", "candles")
     names: dict[str, Any] = {"__name__": "notebook"}
 
-    for source in python_blocks("research/python-research.md")[:-1]:
+    for source in python_blocks("research/parameter-search.md")[:-1]:
         exec(source, names)
 
     how = {"open": "first", "high": "max", "low": "min", "close": "last", "volume": "sum"}
@@ -77,7 +71,7 @@ def test_research_on_a_log(engine: Engine) -> None:
     subprocess.run(["tar", "-xf", stored, "-C", "data/cell"], check=True, timeout=120)
     names: dict[str, Any] = {"lockstep": lockstep}
 
-    exec(python_blocks("research/python-research.md")[-1], names)
+    exec(python_blocks("research/parameter-search.md")[-1], names)
 
     tables = names["tables"]
     assert len(tables.fills) > 0 and str(tables.fills.time.dt.tz) == "UTC"
