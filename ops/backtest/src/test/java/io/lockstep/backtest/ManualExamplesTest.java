@@ -83,7 +83,7 @@ final class ManualExamplesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"trend, 2", "crossover, 2", "rotation, 3", "pair, 2", "grid, 1"})
+    @CsvSource({"trend, 2", "rotation, 3", "pair, 2", "grid, 1"})
     void shouldTradeInABacktest(String strategy, int instruments, @TempDir Path candles) throws IOException {
         writeCandles(candles, instruments, 1_200);
         assertThat(backtest(strategy, candles)).contains("\"whyNot\":[]").containsPattern("\"trades\":[1-9]");

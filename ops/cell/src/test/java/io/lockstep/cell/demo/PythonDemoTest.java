@@ -176,7 +176,7 @@ final class PythonDemoTest {
             });
             assertThat(output).anyMatch(line -> line.contains("with its state from log position"));
 
-            assertThat(examples(BOTS, "command"))
+            assertThat(examples(BOTS, "(?:command|strategy)"))
                     .hasSize(3)
                     .allSatisfy(command -> assertThat(succeed(
                                     new CommandLine(new CommandMain()),
