@@ -5,7 +5,6 @@ import io.lockstep.gatewayegress.venue.protocol.VenueKey;
 import io.lockstep.gatewayingress.feed.AppliedFile;
 import io.lockstep.gatewayingress.feed.ChangedFile;
 import io.lockstep.process.deployment.ConfigFiles;
-import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.FirmFile;
 import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.process.net.Route;
@@ -13,10 +12,8 @@ import io.lockstep.process.secrets.SecretWatch;
 import io.lockstep.process.status.ProcessInfo;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -59,44 +56,27 @@ final class AddedAccounts implements AutoCloseable {
         running.accounts().forEach(account -> ids.add(account.id()));
     }
 
-    /** On one machine, an account is opened once {@code apply} has confirmed it. The other machines of a cell get only a copy of the file. */
+    /** The settings that {@code apply} has confirmed. */
     static Supplier<GatewayConfig> following(Path file, List<String> settings) {
-        final Supplier<GatewayConfig> saved = saved(file, settings);
-        if (Deployment.load(file).hosts().size() > 1) {
-            return saved;
-        }
-        final Supplier<GatewayConfig> applied = AppliedFile.of(file, () -> GatewayConfig.load(file, settings));
-        return () -> {
-            final GatewayConfig latest = saved.get();
-            return applied instanceof AppliedFile ? applied.get() : latest;
-        };
-    }
-
-    /** Loads the settings again only when the file's content has changed. */
-    private static Supplier<GatewayConfig> saved(Path file, List<String> settings) {
-        final Supplier<Config> content = new ChangedFile<>(
-                FirmFile.withoutCell(file), () -> SettingsFile.read(file).content());
-        final Map<Config, GatewayConfig> loaded = new HashMap<>();
         final Config atStart = ConfigFiles.loadPartly(SECTION, file);
+        final Supplier<GatewayConfig> applied = AppliedFile.of(file, () -> GatewayConfig.load(file, settings));
+        final Supplier<Config> saved = new ChangedFile<>(FirmFile.withoutCell(file), () -> reportSaved(file, atStart));
         return () -> {
-            final Config current = content.get();
-            loaded.keySet().retainAll(Set.of(current));
-            return loaded.computeIfAbsent(current, _ -> {
-                final GatewayConfig next = GatewayConfig.load(file, settings);
-                if (onlyAddsAccounts(atStart, ConfigFiles.loadPartly(SECTION, file))) {
-                    ProcessInfo.reloaded(SECTION, SettingsFile.read(file).checksums());
-                }
-                return next;
-            });
+            final var _ = saved.get();
+            return applied.get();
         };
     }
 
-    /** Such an edit needs no restart, so doctor must not advise one. */
-    private static boolean onlyAddsAccounts(Config before, Config after) {
-        return before.isResolved()
-                && after.isResolved()
-                && before.withoutPath(ACCOUNTS).equals(after.withoutPath(ACCOUNTS))
-                && after.getList(ACCOUNTS).containsAll(before.getList(ACCOUNTS));
+    /** An edit that only adds accounts needs no restart, so doctor and the preview of {@code apply} must not advise one. */
+    private static Config reportSaved(Path file, Config atStart) {
+        final Config saved = ConfigFiles.loadPartly(SECTION, file);
+        if (atStart.isResolved()
+                && saved.isResolved()
+                && atStart.withoutPath(ACCOUNTS).equals(saved.withoutPath(ACCOUNTS))
+                && saved.getList(ACCOUNTS).containsAll(atStart.getList(ACCOUNTS))) {
+            ProcessInfo.reloaded(SECTION, SettingsFile.read(file).checksums());
+        }
+        return saved;
     }
 
     void start() {

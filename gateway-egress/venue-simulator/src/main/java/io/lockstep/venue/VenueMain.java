@@ -131,15 +131,14 @@ public final class VenueMain implements Callable<Integer> {
                         || config.markets().values().stream().anyMatch(market -> LiveFeeds.isLive(market.source()));
                 final SelectedInstruments selected = SelectedInstruments.of(deployment);
                 final Supplier<Config> pairs = new ChangedFile<>(selected.file(), selected::content);
-                final Supplier<Config> content =
-                        AppliedFile.of(file, () -> SettingsFile.read(file).content());
+                final AppliedFile applied = new AppliedFile(file);
                 return () -> WorkLoop.run("venue-simulator", () -> {
                     new PriceSource(deployment).recordIfUnknown();
                     return new DeployedVenue(
                             config,
                             isLasting,
-                            () -> content.get().withFallback(pairs.get()),
-                            () -> VenueConfig.load(file, all));
+                            () -> applied.settings().content().withFallback(pairs.get()),
+                            () -> applied.settings().inPlaceOf(file, () -> VenueConfig.load(file, all)));
                 });
             }
             return () -> WorkLoop.run("venue-simulator", () -> new VenueProcess(config));

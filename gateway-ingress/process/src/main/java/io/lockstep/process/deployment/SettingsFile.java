@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -32,15 +33,24 @@ import org.jspecify.annotations.Nullable;
  * @param missingIncludes the names of included files that do not exist
  */
 public record SettingsFile(Config content, List<String> missingIncludes) {
+    private static final ScopedValue<Map<Path, SettingsFile>> SUBSTITUTES = ScopedValue.newInstance();
 
     /** @throws ConfigException if it is unreadable, malformed or beyond the {@link SettingsLimits}, or if a deployment includes a missing file */
     public static SettingsFile read(Path path) {
         final Path file = FirmFile.withoutCell(path);
         final String cell = FirmFile.cellOf(path);
-        final SettingsFile whole = readWhole(file, new SettingsLimits(file));
+        final SettingsFile substitute =
+                SUBSTITUTES.orElse(Map.of()).get(file.toAbsolutePath().normalize());
+        final SettingsFile whole = substitute != null ? substitute : readWhole(file, new SettingsLimits(file));
         return cell == null
                 ? whole
                 : new SettingsFile(FirmFile.project(whole.content, file, cell), whole.missingIncludes);
+    }
+
+    /** Runs a loader, for which {@link #read} returns these settings, whatever the whole file contains by now. */
+    public <T> T inPlaceOf(Path file, Supplier<T> loader) {
+        final Path key = FirmFile.withoutCell(file).toAbsolutePath().normalize();
+        return ScopedValue.where(SUBSTITUTES, Map.of(key, this)).call(loader::get);
     }
 
     /** The absolute paths of a file, and of all files that it includes directly or indirectly. */

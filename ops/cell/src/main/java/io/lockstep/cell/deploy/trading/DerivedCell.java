@@ -11,6 +11,7 @@ import io.lockstep.commands.SetShardLimits;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.command.Coverage;
+import io.lockstep.gatewayingress.feed.AppliedFile;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.FirmFile;
@@ -49,6 +50,7 @@ public final class DerivedCell {
     private final Set<Venue> tradedMarkets;
     private final DerivedStrategies strategies;
     private int nextId;
+    private List<Long> plannedFrom;
 
     /** For a cell that has no log yet. */
     public DerivedCell(Trading trading) {
@@ -68,6 +70,7 @@ public final class DerivedCell {
     /** @param tradedInstruments the account of each instrument that has a shard in the log */
     DerivedCell(Trading trading, Map<Integer, Integer> tradedInstruments, Map<String, Integer> loggedStrategies) {
         this.trading = trading;
+        plannedFrom = editTimes();
         final Path file = trading.deployment().file();
         final Config cell = ConfigFiles.load("cell", file, List.of());
         final ConfigOrigin origin = cell.getList("instruments").origin();
@@ -162,6 +165,7 @@ public final class DerivedCell {
             final Path file = trading.deployment().file();
             DeploymentEdit.replace(
                     file, new DeploymentEdit(file).addAccounts(added).text());
+            plannedFrom = editTimes();
         }
     }
 
@@ -225,7 +229,7 @@ public final class DerivedCell {
     }
 
     /**
-     * Of the pair lists, it writes only the unchanged ones.
+     * Confirms the deployment file to the running processes: see {@link AppliedFile}. Of the pair lists, it writes only the unchanged ones.
      *
      * @return whether the file has changed
      */
@@ -235,14 +239,18 @@ public final class DerivedCell {
                 .toList());
     }
 
-    /** Running processes read an edited deployment file only once this file has been replaced. */
-    void confirmEdits() throws IOException {
-        final Path file = trading.deployment().file().resolveSibling(FILE);
-        final long writtenMs = file.toFile().lastModified();
-        if (SettingsFile.withIncludes(FirmFile.withoutCell(trading.deployment().file())).stream()
-                .anyMatch(each -> each.toFile().lastModified() > writtenMs)) {
-            DeploymentEdit.replace(file, Files.readString(file));
-        }
+    /** Whether the user has saved a file since this cell was derived. Such an edit was not previewed, and is never confirmed. */
+    boolean isOutdated() {
+        return !plannedFrom.equals(editTimes());
+    }
+
+    private List<Long> editTimes() {
+        return SettingsFile.withIncludes(
+                        FirmFile.withoutCell(trading.deployment().file()))
+                .stream()
+                .filter(each -> !each.endsWith(FILE))
+                .map(each -> each.toFile().lastModified())
+                .toList();
     }
 
     /** {@link PairSelector} begins to run the pair lists that are in the file. */
@@ -255,10 +263,15 @@ public final class DerivedCell {
                                 ? ""
                                 : list(AppliedPairList.SETTING, lists.stream().map(AppliedPairList::settings)) + "\n")
                         + text();
-        final boolean hasChanged = !Files.readString(file).equals(text);
-        if (hasChanged) {
-            DeploymentEdit.replace(file, text);
+        final String before = Files.readString(file);
+        if (!before.startsWith(text + AppliedFile.CONFIRMED)) {
+            DeploymentEdit.replace(file, text); // the checksums cover this text too
         }
-        return hasChanged;
+        final String confirmed =
+                text + AppliedFile.confirmation(trading.deployment().file());
+        if (!isOutdated() && !Files.readString(file).equals(confirmed)) {
+            DeploymentEdit.replace(file, confirmed);
+        }
+        return !Files.readString(file).equals(before);
     }
 }

@@ -6,6 +6,7 @@ import io.lockstep.gatewayingress.command.Commands;
 import io.lockstep.gatewayingress.command.OperatorConfig;
 import io.lockstep.gatewayingress.command.OperatorDesk;
 import io.lockstep.gatewayingress.command.PortfolioLegs;
+import io.lockstep.gatewayingress.feed.AppliedFile;
 import io.lockstep.history.RecentCandles;
 import io.lockstep.history.download.Clock;
 import io.lockstep.history.download.HistorySettings;
@@ -31,6 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +50,7 @@ public final class PairSelector {
     private static final long RECONCILIATION_NS = TimeUnit.SECONDS.toNanos(90);
 
     private final Deployment deployment;
+    private final AppliedFile applied;
     private final boolean selects;
     private final Map<AppliedPairList, Long> dueNs = new ConcurrentHashMap<>();
     private final Map<AppliedPairList, Long> retryNs = new ConcurrentHashMap<>();
@@ -58,6 +61,7 @@ public final class PairSelector {
 
     private PairSelector(Deployment deployment) {
         this.deployment = deployment;
+        applied = new AppliedFile(deployment.file());
         selects = deployment.all(ProcessKind.FEED).getFirst().isLocal();
     }
 
@@ -82,6 +86,7 @@ public final class PairSelector {
 
     private void poll() {
         try {
+            final var _ = applied.settings();
             final List<AppliedPairList> lists = AppliedPairList.read(deployment.file());
             dueNs.keySet().retainAll(lists);
             retryNs.keySet().retainAll(lists);
@@ -165,21 +170,21 @@ public final class PairSelector {
     }
 
     private void select(AppliedPairList list, PairRule rule) throws IOException {
-        final String exchange =
-                ExchangeList.of(deployment).source(list.exchange(CellConfig.load(deployment.file(), List.of())));
-        final HistorySettings ofFeed = settings(deployment);
-        final boolean isTestnet = ExchangeNetwork.followsTestnet(deployment.file());
+        final String name = list.exchange(CellConfig.load(deployment.file(), List.of()));
+        final String exchange = confirmed(() -> ExchangeList.of(deployment).source(name));
+        final HistorySettings ofFeed = confirmed(() -> settings(deployment));
+        final boolean isTestnet = confirmed(() -> ExchangeNetwork.followsTestnet(deployment.file()));
         // A testnet has little history and no meaningful volume, so it only limits the choice.
         final HistorySettings settings = (isTestnet
-                        ? ofFeed.withHostsOf(HistorySettings.load(null, deployment.file(), List.of()))
+                        ? ofFeed.withHostsOf(confirmed(() -> HistorySettings.load(null, deployment.file(), List.of())))
                         : ofFeed)
                 .at(exchange);
         final PairScanner scanner = new PairScanner(settings, exchange, Clock.SYSTEM, LOG::warn);
         final PairRule.Selection selection = isTestnet
                 ? scanner.selectListedAt(new PairScanner(ofFeed, exchange, Clock.SYSTEM, LOG::warn), rule)
                 : scanner.select(rule);
-        final boolean isOffline =
-                ConfigFiles.loadPartly("runner", deployment.file()).getBoolean("offline");
+        final boolean isOffline = confirmed(() -> ConfigFiles.loadPartly("runner", deployment.file()))
+                .getBoolean("offline");
         final CachedWarmUp history =
                 new CachedWarmUp(new RecentCandles(settings, isOffline, Clock.SYSTEM, LOG::warn), LOG::warn);
         if (!AppliedPairList.read(deployment.file()).contains(list)) {
@@ -189,6 +194,10 @@ public final class PairSelector {
             new SelectionUpdate(deployment, commands, LOG::info).apply(list, rule, selection, history);
             return true;
         });
+    }
+
+    private <T> T confirmed(Supplier<T> loader) {
+        return applied.settings().inPlaceOf(deployment.file(), loader);
     }
 
     /** With the feed's proxy and record of bans. A service can write only to its data directory. */

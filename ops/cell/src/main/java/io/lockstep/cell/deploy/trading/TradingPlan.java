@@ -155,6 +155,10 @@ final class TradingPlan implements ListedStrategies.Plan {
 
     @Override
     public void prepare() throws IOException {
+        if (derived != null && derived.isOutdated()) {
+            throw new IOException(trading.deployment().file()
+                    + " was edited after the preview, so nothing was applied. Run lockstep apply again");
+        }
         final Principals.Principal principal = operator.principals().read().require(operator.principal());
         final ClusterAddress cluster = operator.cluster();
         for (final ListedStrategy.Jar jar : newJars()) {
@@ -177,19 +181,12 @@ final class TradingPlan implements ListedStrategies.Plan {
                     + (hasOtherMachines ? "Copy it to the other machines. " : "")
                     + "Under systemd, restart the runner");
         }
-        if (derived != null && isOnPaper() && !derived.missingAccounts().isEmpty()) {
+        if (derived != null && isOnPaper()) {
             derived.addPaperAccounts();
-            if (hasOtherMachines) {
-                output.accept(
-                        "copy " + trading.deployment().file() + " to the other machines now: it has a new account");
-            }
         }
         if (derived != null && derived.write() && hasOtherMachines) {
-            output.accept("copy " + DerivedCell.FILE
-                    + " to the other machines now: their feeds publish only the pairs in their own copy");
-        }
-        if (derived != null) {
-            derived.confirmEdits();
+            output.accept("copy " + trading.deployment().file() + " and " + DerivedCell.FILE
+                    + " to the other machines now, in any order: their processes need both to follow this apply");
         }
     }
 

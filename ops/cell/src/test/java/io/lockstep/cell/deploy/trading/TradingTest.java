@@ -17,6 +17,7 @@ import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.command.CommandMain;
 import io.lockstep.gatewayingress.command.Coverage;
+import io.lockstep.gatewayingress.feed.AppliedFile;
 import io.lockstep.gatewayingress.feed.FeedMain;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.process.deployment.ConfigFiles;
@@ -183,6 +184,28 @@ final class TradingTest {
         append("trading.strategies.idle.pair-list = \"spot USDT; watch ADA/USDT SOL/USDT\"");
         assertThat(new DerivedCell(Trading.load(file())).pairLists().getFirst().shardIds())
                 .containsExactly(0, 2, 1);
+    }
+
+    @Test
+    void shouldConfirmOnlyTheEditThatWasPreviewed() throws IOException {
+        init("--pairs=BTC/USDT").expect(0);
+        final Path derived = directory.resolve(DerivedCell.FILE);
+        assertThat(new DerivedCell(Trading.load(file())).write()).isFalse();
+
+        append("trading.strategies.idle.pairs += \"okx:BTC/USDT\"");
+        final DerivedCell previewed = new DerivedCell(Trading.load(file()));
+        previewed.addPaperAccounts();
+        assertThat(previewed.write()).isTrue();
+        final String confirmation = AppliedFile.confirmation(file());
+        assertThat(derived).content().endsWith(confirmation);
+
+        append("venue.speed = 2");
+        assertThat(file().toFile().setLastModified(1)).isTrue();
+        assertThat(previewed.isOutdated()).isTrue();
+        assertThat(previewed.write()).isFalse();
+        assertThat(derived).content().endsWith(confirmation);
+
+        assertThat(new DerivedCell(Trading.load(file())).write()).isTrue();
     }
 
     @Test
