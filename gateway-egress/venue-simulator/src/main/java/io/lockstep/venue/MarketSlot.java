@@ -79,8 +79,12 @@ final class MarketSlot implements AutoCloseable {
         }
     }
 
-    /** The settings apply when the market next opens. */
+    /** The settings apply when the market next opens. An open market keeps its kind of prices, because a jump would trigger stops. */
     void update(String newExchange, VenueConfig config) {
+        if (market != null && SyntheticSource.is(config.source()) != SyntheticSource.is(opened.source())) {
+            LOG.warn("{} keeps its source {}: {} needs a restart", this, opened.source(), config.source());
+            return;
+        }
         exchange = newExchange;
         wanted = config;
         hasNewSettings.set(true);

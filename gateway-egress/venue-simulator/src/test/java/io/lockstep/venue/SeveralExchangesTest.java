@@ -162,6 +162,20 @@ final class SeveralExchangesTest {
     }
 
     @Test
+    void shouldKeepGeneratedPricesUntilARestart() throws Exception {
+        try (Running venue = new Running("exchanges={binance{}}")) {
+            final MarketSlot slot = venue.process.markets().slots().getFirst();
+            final OpenMarket first = slot.market();
+
+            slot.update("binance", config("source=\"http://127.0.0.1:1\"", "symbols=[\"spot:ETHUSDT\"]"));
+            slot.reopenIfOutdated();
+
+            assertThat(slot.market()).isSameAs(first);
+            assertThat(slot.source()).startsWith("synthetic");
+        }
+    }
+
+    @Test
     void shouldLeaveASingleMarketsLedgerWithTheFirstExchange() throws Exception {
         final String deposit = "/admin/deposit?amount=1&asset=USDT&exchange=";
         try (Running venue = new Running()) {

@@ -221,7 +221,7 @@ final class RiskCommands {
     @Command(
             name = "move-funds",
             description =
-                    "Moves allocated funds (the limit FUNDS_UNITS) from one scope to another of the same kind. Needs no approval.")
+                    "Moves allocated funds (the limit funds) from one scope to another of the same kind. Needs no approval.")
     static final class Funds extends Subcommand.Binding {
         @Parameters(
                 index = "0",
