@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -47,6 +46,9 @@ public final class CellCommand implements Callable<Integer> {
 
     @Mixin
     private BenchOptions options = new BenchOptions();
+
+    @Mixin
+    private CellSettings settings = new CellSettings();
 
     @Option(names = "--seconds", paramLabel = "N", description = "Duration in seconds (default: 120; 3 with --quick).")
     private @Nullable Integer seconds;
@@ -96,18 +98,20 @@ public final class CellCommand implements Callable<Integer> {
         final var echo = ClusterRun.run(
                 Service.ECHO,
                 new Load(ECHO_RATE, options.orDefault(null, 10, 1)),
-                List.of(),
+                settings.echo(),
                 directory.resolve("echo"));
         figures.add("cell.echo.p50Millis", echo.micros(50) / MICROS_PER_MILLI, "ms");
         figures.add("cell.echo.p99Millis", echo.micros(99) / MICROS_PER_MILLI, "ms");
         figures.add("cell.echo.cores", echo.cores(), "cores");
         final int warmUpLength = options.orDefault(warmUp, 60, 1);
-        final Outcome trading = CellRun.run(Pace.USUAL, directory.resolve("cell"), warmUpLength, length);
+        final Outcome trading =
+                CellRun.run(Pace.USUAL, settings.harness(), directory.resolve("cell"), warmUpLength, length);
         add(figures, trading);
         boolean isGood = isGood(trading);
         if (idleLength > 0) {
             // What is done seldom takes longer to be worth compiling.
-            final Outcome still = CellRun.run(Pace.STILL, directory.resolve("idle"), 2 * warmUpLength, idleLength);
+            final Outcome still = CellRun.run(
+                    Pace.STILL, settings.harness(), directory.resolve("idle"), 2 * warmUpLength, idleLength);
             figures.add("cell.idle.cores", still.cores(), "cores");
             isGood &= isGood(still);
             addSmallCell(figures, directory, idleLength);

@@ -81,9 +81,8 @@ final class CellRun {
      * @param warmUp seconds from the first order until it is measured
      * @param length seconds
      */
-    static Outcome run(Pace pace, Path directory, int warmUp, int length) throws IOException {
-        final Cell.Plan plan =
-                new Cell.Plan(new Cell.Market("synthetic", pace.speed, 1), null, 1).with(Harness.OLD_DEFAULTS);
+    static Outcome run(Pace pace, Harness harness, Path directory, int warmUp, int length) throws IOException {
+        final Cell.Plan plan = new Cell.Plan(new Cell.Market("synthetic", pace.speed, 1), null, 1).with(harness);
         return run(new Cell(directory, plan), pace == Pace.USUAL, warmUp, length, pace == Pace.USUAL);
     }
 

@@ -25,7 +25,7 @@ record ScaleCell(int instruments, int accounts) {
             new CellConfig.Limits("1", "10000", 10_000, "10", 50, SECOND_NS, 10 * SECOND_NS, 5 * SECOND_NS);
 
     /** Writes the cell file, and a market of {@code rate} events a second that lasts for {@code seconds} after the start. */
-    Cell.Plan plan(int rate, int seconds, Path directory) throws IOException {
+    Cell.Plan plan(Harness harness, int rate, int seconds, Path directory) throws IOException {
         final List<String> coins = new ArrayList<>(List.of("BTC", "ETH"));
         IntStream.range(2, instruments / 2).forEach(coin -> coins.add("C" + coin));
         final String source =
@@ -33,7 +33,7 @@ record ScaleCell(int instruments, int accounts) {
         final String recordings =
                 EncodedMarket.write(source, rate, START_SECONDS + seconds, directory.resolve("market"));
         final String name = CellFiles.save(config(coins), Files.createDirectories(directory));
-        return new Cell.Plan(new Cell.Market(recordings, "1", 1), name, 1).with(Harness.OLD_DEFAULTS);
+        return new Cell.Plan(new Cell.Market(recordings, "1", 1), name, 1).with(harness);
     }
 
     private CellConfig config(List<String> coins) {

@@ -49,6 +49,9 @@ public final class ScaleCommand implements Callable<Integer> {
     @Mixin
     private BenchOptions options = new BenchOptions();
 
+    @Mixin
+    private CellSettings settings = new CellSettings();
+
     @Option(
             names = "--rates",
             paramLabel = "N",
@@ -139,8 +142,8 @@ public final class ScaleCommand implements Callable<Integer> {
         double storedBytesPerEvent = 0;
         for (final int rate : steps) {
             final Path step = directory.resolve("cell-" + rate);
-            final Outcome outcome =
-                    CellRun.run(new Cell(step, cell.plan(rate, warm + length, step)), true, warm, length);
+            final Outcome outcome = CellRun.run(
+                    new Cell(step, cell.plan(settings.harness(), rate, warm + length, step)), true, warm, length);
             if (!passesAudit(outcome, step)) {
                 return false;
             }
@@ -148,7 +151,10 @@ public final class ScaleCommand implements Callable<Integer> {
             storedBytesPerEvent = log.bytesPerEvent();
             IoUtil.delete(step.toFile(), true);
             final ClusterRun.Outcome echo = ClusterRun.run(
-                    ClusterRun.Service.ECHO, new ClusterRun.Load(rate, length), List.of(), directory.resolve("echo"));
+                    ClusterRun.Service.ECHO,
+                    new ClusterRun.Load(rate, length),
+                    settings.echo(),
+                    directory.resolve("echo"));
             printStep("scale.at" + rate, outcome, log, echo);
             areAllSustained &= log.marketEvents() >= MIN_LOGGED * rate * outcome.seconds()
                     && outcome.tickToOrder().count() > 0
