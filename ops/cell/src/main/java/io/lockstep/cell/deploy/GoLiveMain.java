@@ -316,6 +316,8 @@ public final class GoLiveMain extends DeploymentCommand {
 
     private void confirmLimits(Trading trading, DeploymentEdit edit, Prompt prompt) throws IOException {
         trading.summary().forEach(this::print);
+        print(
+                "The strategies start from their files as they are saved now, including edits that you have not applied.");
         if (!(usesTestnet
                 ? prompt.confirms("Start on the testnet with these limits?")
                 : prompt.line("To start with these limits, type \"" + LIVE_PHRASE + "\":")
