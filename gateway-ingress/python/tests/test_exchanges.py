@@ -189,7 +189,7 @@ def test_a_running_bot_gains_exchanges(machine: Machine) -> None:
     await_position("data/paper/venue")
 
     bot.write_text(BOT.format(symbols=symbols[:2]))
-    assert "add the paper account 3 at BINANCE_USDM" in machine.run("apply --yes")
+    assert "add a paper account for Binance futures" in machine.run("apply --yes")
     await_position("data/paper/venue/binance")
 
     without_history = BOT.replace("500", "1")

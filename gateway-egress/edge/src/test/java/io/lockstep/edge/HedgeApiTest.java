@@ -88,7 +88,7 @@ final class HedgeApiTest {
 
     @Test
     void shouldListBothLegsAsOnePositionThatNeedsNoStop() {
-        for (final String listing : List.of("halt", "show")) {
+        for (final String listing : List.of("halt --account binance-futures", "halt", "show")) {
             assertThat(command(listing))
                     .containsOnlyOnce("hedged position of carry, balanced:")
                     .contains("0.01 BTC on BTC/USDT at Binance", "-0.01 BTC on BTC/USDT perpetual at Binance")

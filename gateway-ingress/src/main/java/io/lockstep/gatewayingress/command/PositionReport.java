@@ -43,20 +43,20 @@ final class PositionReport {
     }
 
     static List<String> lines(ClusterQueries cell, Target target) {
-        final List<OwnedPosition> positions = within(cell, target);
+        final List<OwnedPosition> all = cell.positions();
         final List<HedgedLegs> hedges = cell.hedges();
         final Set<String> lines = new LinkedHashSet<>();
-        for (final OwnedPosition position : positions) {
+        for (final OwnedPosition position : within(cell, target)) {
             lines.add(hedges.stream()
                     .filter(hedge -> hedge.hasLeg(position.strategyId(), position.shardId()))
                     .findFirst()
-                    .map(hedge -> text(cell.directory(), hedge, positions))
+                    .map(hedge -> text(cell.directory(), hedge, all))
                     .orElseGet(() -> text(cell.directory(), position)));
         }
         return List.copyOf(lines);
     }
 
-    /** One entry with the legs below it. A leg of a balanced position needs no stop. */
+    /** One entry with both legs below it, whatever the scope. A leg of a balanced position needs no stop. */
     private static String text(Directory directory, HedgedLegs hedge, List<OwnedPosition> positions) {
         final Directory.Strategy owner = directory.findStrategy(hedge.ownerId());
         return "hedged position of " + (owner == null ? hedge.ownerId() : owner.name())

@@ -204,7 +204,7 @@ final class CommandHandler implements CommandInputs {
     @Override
     public RejectReason onPositionsQuery(long sessionId) {
         out.blockedLegs(sessionId, BlockedLegs.list(state));
-        out.hedgedLegs(sessionId, HedgedLegs.list(state));
+        out.hedgedLegs(sessionId, HedgedLegs.list(shards));
         out.ownedPositions(sessionId, new Protection(state).positions());
         return RejectReason.NONE;
     }

@@ -212,6 +212,6 @@ public final class EngineQueries implements CellQueries {
 
     @Override
     public List<HedgedLegs> hedges() {
-        return read(state -> all(HedgedLegs.list(state)).toList());
+        return read(state -> all(HedgedLegs.list(state.shards())).toList());
     }
 }

@@ -46,9 +46,8 @@ final class ClosedShard {
                                 + directory.shard(leg.shardId()).name() + ": "
                                 + HedgeCauses.explain(leg.reason().name(), name),
                         "To close both legs once they can trade, run lockstep strategy exit " + name
-                                + ". To close one leg now, name it: "
-                                + directory.typedName(directory.shard(hedge.firstShardId())) + " or "
-                                + directory.typedName(directory.shard(hedge.secondShardId())) + ".");
+                                + ". To close only the other leg now, run lockstep close "
+                                + directory.typedName(directory.shard(hedge.otherShardId(leg.shardId()))) + ".");
             }
         }
     }

@@ -29,8 +29,11 @@ final class HedgeMessages {
     static String followers(CellQueries cell, Directory.Shard closed) {
         return cell.hedges().stream()
                 .filter(hedge -> hedge.hasLeg(hedge.ownerId(), closed.id()))
-                .map(hedge -> hedge.firstShardId() == closed.id() ? hedge.secondShardId() : hedge.firstShardId())
-                .map(id -> "; the hedged leg on " + cell.directory().shard(id).name() + " follows once it can trade")
+                .map(hedge -> hedge.otherShardId(closed.id()))
+                .map(id -> "; the hedged leg on " + cell.directory().shard(id).name() + " follows"
+                        + (cell.blockedLegs().stream().anyMatch(leg -> leg.shardId() == id)
+                                ? " once it can trade"
+                                : ""))
                 .collect(Collectors.joining());
     }
 

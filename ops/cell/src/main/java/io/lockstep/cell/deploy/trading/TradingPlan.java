@@ -2,6 +2,7 @@ package io.lockstep.cell.deploy.trading;
 
 import io.lockstep.cell.deploy.PairCheck;
 import io.lockstep.codecs.Principals;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.edge.desk.MemberPackages;
 import io.lockstep.gatewayingress.command.CellConfig;
@@ -86,8 +87,10 @@ final class TradingPlan implements ListedStrategies.Plan {
         if (derived != null) {
             if (isOnPaper()) {
                 derived.missingAccounts()
-                        .forEach((id, venue) ->
-                                lines.add("gateway.accounts: add the paper account " + id + " at " + venue));
+                        .values()
+                        .forEach(venue -> lines.add("gateway.accounts: add a paper account for "
+                                + VenueRegistry.exchange(venue).title()
+                                + (VenueRegistry.isSpot(venue) ? " spot" : " futures")));
             }
             derived.strategies()
                     .unsized()
