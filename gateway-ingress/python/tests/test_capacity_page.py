@@ -37,7 +37,7 @@ def unit_costs() -> list[str]:
 
 
 def extrapolation() -> list[str]:
-    """Starts from the first column of `bench scale`: the rate that a two-core machine sustains."""
+    """Starts from the first column of `bench scale`: a rate at which a two-core machine has headroom."""
     rate, cores = cell("market events a second")[0], cell("cores: members")
     log_bytes = rate * cell("log bytes for an event")[0]
     rows = {
