@@ -4,6 +4,7 @@ import json
 import os
 import signal
 import subprocess
+from collections import defaultdict
 from collections.abc import Iterator
 from contextlib import ExitStack, suppress
 from decimal import Decimal
@@ -53,14 +54,14 @@ class Machine:
         self._base = reserve_ports()
         self._urls: dict[str, str] = {}
 
-    def run(self, arguments: str, answers: str = "", exit_code: int = 0) -> str:
+    def run(self, arguments: str, answers: str = "", exit_code: int | None = 0) -> str:
         words = [*self._command, *arguments.split()]
         done = subprocess.run(
             words, input=answers, env=self._variables, capture_output=True, text=True, timeout=TIMEOUT_SECONDS
         )
         print("$ lockstep", arguments, "\n", done.stdout, done.stderr)
-        assert done.returncode == exit_code
-        return done.stdout if exit_code == 0 else done.stdout + done.stderr
+        assert exit_code in (None, done.returncode)
+        return done.stdout if not exit_code else done.stdout + done.stderr
 
     def start(self, arguments: str, log: str) -> subprocess.Popen[bytes]:
         variables = self._variables | ({} if arguments == "up" else {"LOCKSTEP_COMPACT": "1"})
@@ -82,6 +83,9 @@ class Machine:
         for index in range(len(self._urls)):
             urlopen(f"http://127.0.0.1:{self._base + 181 + 2 * index}/admin/event?funding-in=1", b"", 60).close()
         wait_for(lambda: all(Ledger(name).funding for name in self._urls), TIMEOUT_SECONDS, 1)
+
+    def post_to_paper_venue(self, event: str) -> None:
+        urlopen(f"http://127.0.0.1:{self._base + 102}/admin/event?{event}", b"", 60).close()
 
     def init(self, options: str) -> None:
         self.run(f"init --base-port={self._base} --wallet={WALLET} {options}")
@@ -105,7 +109,7 @@ def machine(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> 
 
 
 class Ledger:
-    """Sums a paper venue's own record of one instrument."""
+    """Sums a paper venue's own record."""
 
     def __init__(self, folder: str) -> None:
         file = Path(folder, "venue-ledger.jsonl")
@@ -114,9 +118,11 @@ class Ledger:
         assert len({each["clientOrderId"] for each in orders.values()}) == len(orders), "an order was sent twice"
         self.funding = [Decimal(each["amount"]) for each in facts if each["fact"] == "funding"]
         self.coins, self.cash = Decimal(), sum(self.funding, Decimal(WALLET))
+        self.by_symbol: defaultdict[str, Decimal] = defaultdict(Decimal)
         for fill in (each for each in facts if each["fact"] == "fill"):
             bought = Decimal(fill["quantity"]) * (1 if orders[fill["orderId"]]["side"] == "BUY" else -1)
             self.coins += bought
+            self.by_symbol[orders[fill["orderId"]]["symbol"]] += bought
             self.cash -= bought * Decimal(fill["price"]) + Decimal(fill["fee"])
 
 
@@ -176,6 +182,41 @@ def test_a_pair_goes_live_and_survives_a_reboot(machine: Machine, first: str, se
     wallets = pytest.approx([Ledger(each).cash for each in both], abs=Decimal("1e-6"))
     wait_for(lambda: booked(machine, "asset") == wallets, 120, 5)
     assert not json.loads(machine.run("status --json"))["restrictions"]
+
+
+def test_eight_hedged_coins_stay_balanced_through_an_outage_and_a_loss_limit(machine: Machine) -> None:
+    coins = ["BTC", "ETH", "SOL", "BNB", "XRP", "ADA", "LTC", "DOT"]
+    pairs = ",".join(f"{coin}/USDT:USDT" for coin in coins)
+    machine.init(f"--strategy=perp-perp --pairs={pairs} --exchange=binance,okx --synthetic --param=slices=1")
+    machine.start("up", "up.log")
+
+    def legs() -> list[tuple[Decimal, Decimal]]:
+        first, second = Ledger("data/paper/venue").by_symbol, Ledger("data/paper/venue/okx").by_symbol
+        return [(first[f"{coin}USDT"], second[f"{coin}USDT"]) for coin in coins]
+
+    def restrictions() -> str:
+        return "\n".join(json.loads(machine.run("status --json", exit_code=None))["restrictions"])
+
+    wait_for(lambda: all(long > 0 and long == -short for long, short in legs()), TIMEOUT_SECONDS, 1)
+    # The fall costs the long legs 500 USDT, but the cell nothing. So only the account's limit may trip.
+    for scope in ("", "--account binance"):
+        machine.run(f"command --yes limit daily-loss 200 {scope}")
+        machine.run(f"command --yes limit close-on-loss 1 {scope}")
+    held = legs()
+
+    machine.post_to_paper_venue("maintenance=on&exchange=okx")
+    for exchange in ("binance", "okx"):
+        machine.post_to_paper_venue(f"price-level=0.9&exchange={exchange}")
+    wait_for(lambda: "DAILY_LOSS" in restrictions(), TIMEOUT_SECONDS, 2)
+    wait_for(lambda: "cannot be closed" in machine.run("status", exit_code=None), TIMEOUT_SECONDS, 2)
+    assert "everything" not in restrictions()
+    assert legs() == held
+
+    machine.post_to_paper_venue("maintenance=off&exchange=okx")
+    wait_for(lambda: not any(long or short for long, short in legs()), TIMEOUT_SECONDS, 1)
+    wallets = pytest.approx([Ledger(f"data/paper/venue/{each}").cash for each in ("", "okx")], abs=Decimal("1e-6"))
+    wait_for(lambda: booked(machine, "asset") == wallets, 120, 5)
+    assert "DIFFERENCE" not in restrictions()
 
 
 def test_a_running_bot_gains_exchanges(machine: Machine) -> None:
