@@ -46,6 +46,7 @@ final class ProgramWorldsTest {
                 191_924, // the legs' feeds failed in turn, and two moves that each missed counted as a new basis
                 201_185, // late bookings delayed the comparison after a restore, for which a hedged exit waited
                 230_404, // near liquidation, the close waited for a hedge that filled a little at a time
+                251_318, // a slice was sent beside a cancelled entry of its owner, and both filled
                 700_290 // a later withdrawal hid one from a gateway's outage
             })
     void shouldPassAWorldThatOnceFailed(long seed) {

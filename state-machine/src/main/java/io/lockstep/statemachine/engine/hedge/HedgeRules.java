@@ -24,6 +24,11 @@ interface HedgeRules {
     /** Whether the next slice must wait for an order of this leg. */
     boolean awaitsOrders(HedgeLeg leg);
 
+    /** Whether a slice that adds to a leg must wait, because an entry of the owner may still fill before its cancellation. */
+    default boolean awaitsCancelledEntry(HedgeLeg leg, Side side) {
+        return false;
+    }
+
     /** Whether an order with these terms is part of a stop or close of the leg, and so is no trade that needs a hedge. */
     boolean closesLeg(HedgeLeg leg, OrderTerms terms);
 

@@ -196,6 +196,20 @@ final class PhaseRules implements HedgeRules {
         return hasEngineOrder(leg) || leg.inFlightUnits(Side.BUY) > 0 || leg.inFlightUnits(Side.SELL) > 0;
     }
 
+    @Override
+    public boolean awaitsCancelledEntry(HedgeLeg leg, Side side) {
+        for (SyntheticOrder order = leg.firstOrder(); order != null; order = leg.nextOrder(order)) {
+            if (order.side() == side
+                    && order.goal() == SyntheticOrder.Goal.CANCEL
+                    && order.attempt().liveLots() > 0
+                    && !order.role().isExit()
+                    && !order.isBackstop()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private static boolean hasEngineOrder(HedgeLeg leg) {
         SyntheticOrder order = leg.firstOrder();
         while (order != null && order.hedgeRole() == HedgeRole.NONE) {

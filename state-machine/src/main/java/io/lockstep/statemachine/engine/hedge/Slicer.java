@@ -56,6 +56,7 @@ final class Slicer {
         if (mayMove
                 && !rules.awaitsOrders(first)
                 && !rules.awaitsOrders(position.second())
+                && !(grows && rules.awaitsCancelledEntry(first, side))
                 && !position.isImbalanced()
                 && clock.nowNs() >= first.retryAtNs) {
             send(position, side, Math.abs(leftUnits), grows);
