@@ -1,6 +1,7 @@
 package io.lockstep.simulation.harm;
 
 import io.lockstep.codecs.outbox.FillAppliedDecoder;
+import io.lockstep.codecs.outbox.OrderChangedDecoder;
 import io.lockstep.codecs.outbox.ProposalRejectedDecoder;
 import io.lockstep.simulation.programs.Decision;
 import io.lockstep.simulation.programs.Intent;
@@ -151,7 +152,10 @@ final class StopWatch {
                         each -> key.owner.equals(new Owner(each.shardId(), each.strategyId())))
                 .isPresent();
         if (key.owner.strategyId() == Programs.TICK) { // its stop is one order, for the position of that moment
-            return isRejected || evidence.side(key.owner) != key.side || Disturbances.isClosing(key.owner, state);
+            return isRejected
+                    || evidence.side(key.owner) != key.side
+                    || Disturbances.isClosing(key.owner, state)
+                    || isFilledByBackstop(key, stop, step);
         } else if (evidence.side(key.owner) == key.side) {
             return false;
         }
@@ -162,6 +166,24 @@ final class StopWatch {
                 || isRejected
                 || isPassed(key, stop.ticks, evidence.ticks(key.owner), -1)
                 || disturbances.existsSince(key.owner, evidence.nowNs());
+    }
+
+    /** Whether a backstop has now closed the whole quantity of the stop order. Later slices can have made the position larger. */
+    private static boolean isFilledByBackstop(Key key, Stop stop, Step step) {
+        final long backstopLots = Evidence.filledOrder(step)
+                .filter(each -> each.isBackstop() && Owner.of(each).equals(key.owner))
+                .map(SyntheticOrder::filledLots)
+                .orElse(0L);
+        return backstopLots > 0
+                && step.output(new OrderChangedDecoder(), changed -> {
+                            final SyntheticOrder order = step.state().orders().find(changed.orderId());
+                            return order != null
+                                    && order.isEnded()
+                                    && Owner.of(order).equals(key.owner)
+                                    && isStopAt(order, key, stop)
+                                    && order.quantityLots() <= backstopLots;
+                        })
+                        .isPresent();
     }
 
     /** @param margins 1 requires that the price is clearly beyond the stop, and -1 only that it is near */
@@ -237,10 +259,14 @@ final class StopWatch {
         return order.role() == OrderRole.STOP && order.terms().type() != OrderType.TRAILING_STOP;
     }
 
-    private boolean covers(SyntheticOrder order, Key key, Stop stop) {
+    private static boolean isStopAt(SyntheticOrder order, Key key, Stop stop) {
         return isFixedStop(order)
                 && order.side().sign() == -key.side
-                && key.side * (order.terms().triggerTicks() - stop.ticks) >= -1
+                && key.side * (order.terms().triggerTicks() - stop.ticks) >= -1;
+    }
+
+    private boolean covers(SyntheticOrder order, Key key, Stop stop) {
+        return isStopAt(order, key, stop)
                 && (key.owner.strategyId() == Programs.TICK
                         || order.leavesLots()
                                 >= Math.abs(evidence.market(key.owner).inSteps(evidence.lots(key.owner))));
