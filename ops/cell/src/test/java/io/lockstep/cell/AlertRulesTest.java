@@ -58,17 +58,11 @@ final class AlertRulesTest {
     /** {@link MonitoringTest} checks that the documented metrics exist. Aeron's are released names. */
     @Test
     void shouldUseOnlyDocumentedMetrics() throws IOException {
-        final String manual = read(
-                "docs/reference/metrics.md",
-                "docs/integrations/connect.md",
-                "docs/operations/backup.md",
-                "docs/operations/several-cells.md",
-                "docs/integrations/notifications.md",
-                "docs/strategies/python-live.md");
+        final String manual = read("docs/reference/metrics.md");
 
         assertThat(find("(?<!:)(lockstep_(?!aeron_)\\w+)", rules))
                 .isNotEmpty()
-                .allMatch(name -> manual.contains("`" + name + "`") || manual.contains("`" + name + "{"));
+                .allMatch(name -> manual.contains("`" + name + "`"));
     }
 
     @ParameterizedTest
