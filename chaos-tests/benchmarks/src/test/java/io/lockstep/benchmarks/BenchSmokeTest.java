@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lockstep.python.Python;
 import io.lockstep.services.Chromium;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,6 +19,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** That the benchmarks run and say what they should; how fast it is depends on the machine and is no test's business. */
 @Tag("long")
@@ -113,9 +117,11 @@ final class BenchSmokeTest {
     /** The exit code is part of it: the audit was clean. */
     @Test
     @Timeout(value = 180, unit = TimeUnit.SECONDS)
-    void shouldMeasureFailover() {
-        final Map<String, Double> figures = run("failover", "--kills", "1", "--json");
+    void shouldMeasureFailover(@TempDir Path directory) throws IOException {
+        final Map<String, Double> figures =
+                run("failover", "--init", "--kills", "1", "--data-dir=" + directory, "--json");
 
+        assertThat(Files.readString(directory.resolve("deployment.conf"))).containsPattern("durability ?= ?forced");
         assertThat(figures.get("failover.p50Millis")).isPositive();
         // 0, where a busy machine looked only when the election was over.
         assertThat(figures.get("failover.election.p50Millis")).isNotNegative();

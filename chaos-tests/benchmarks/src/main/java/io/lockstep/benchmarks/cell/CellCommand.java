@@ -6,6 +6,7 @@ import io.lockstep.benchmarks.cluster.ClusterRun;
 import io.lockstep.benchmarks.cluster.ClusterRun.Load;
 import io.lockstep.benchmarks.cluster.ClusterRun.Service;
 import io.lockstep.benchmarks.measure.BenchOptions;
+import io.lockstep.benchmarks.measure.CellSettings;
 import io.lockstep.benchmarks.measure.CpuUsage;
 import io.lockstep.benchmarks.measure.Figures;
 import io.lockstep.benchmarks.measure.Machine;
@@ -98,7 +99,7 @@ public final class CellCommand implements Callable<Integer> {
         final var echo = ClusterRun.run(
                 Service.ECHO,
                 new Load(ECHO_RATE, options.orDefault(null, 10, 1)),
-                settings.echo(),
+                settings.members(),
                 directory.resolve("echo"));
         figures.add("cell.echo.p50Millis", echo.micros(50) / MICROS_PER_MILLI, "ms");
         figures.add("cell.echo.p99Millis", echo.micros(99) / MICROS_PER_MILLI, "ms");

@@ -52,10 +52,9 @@ final class DiskPerDay {
         throw new IOException("--recordings must last " + Math.round(seconds) + " s, but end sooner: lower --seconds");
     }
 
-    CellRun.Outcome run(Path directory, int seconds, Figures figures) throws IOException {
+    CellRun.Outcome run(Harness harness, Path directory, int seconds, Figures figures) throws IOException {
         final String name = CellFiles.save(config(), Files.createDirectories(directory));
-        final Cell cell =
-                new Cell(directory, new Cell.Plan(new Cell.Market(source, "1", 1), name, 1).with(Harness.OLD_DEFAULTS));
+        final Cell cell = new Cell(directory, new Cell.Plan(new Cell.Market(source, "1", 1), name, 1).with(harness));
         Files.writeString(
                 cell.deployment().file(), "feed.full-recording = " + isFullRecording + "\n", StandardOpenOption.APPEND);
         final CellRun.Outcome outcome = CellRun.run(cell, false, 0, seconds);

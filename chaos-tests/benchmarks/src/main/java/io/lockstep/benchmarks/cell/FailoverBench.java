@@ -37,7 +37,14 @@ final class FailoverBench {
      * @param speed of the synthetic market
      * @param settings of every member, PATH=VALUE
      */
-    record Plan(Path directory, int kills, boolean isGraceful, String speed, long seed, List<String> settings) {}
+    record Plan(
+            Path directory,
+            int kills,
+            boolean isGraceful,
+            String speed,
+            long seed,
+            Harness harness,
+            List<String> settings) {}
 
     /**
      * What one kill led to. Moments are in nanoseconds since the epoch, of several processes of one machine.
@@ -81,7 +88,7 @@ final class FailoverBench {
                                         1,
                                         List.of(),
                                         plan.settings())
-                                .with(Harness.OLD_DEFAULTS)),
+                                .with(plan.harness())),
                 progress);
     }
 

@@ -4,6 +4,7 @@ import io.lockstep.benchmarks.cell.FailoverBench.Outcome;
 import io.lockstep.benchmarks.cell.FailoverBench.Takeover;
 import io.lockstep.benchmarks.cell.MachineLossBench.Roles;
 import io.lockstep.benchmarks.measure.BenchOptions;
+import io.lockstep.benchmarks.measure.CellSettings;
 import io.lockstep.benchmarks.measure.Figures;
 import io.lockstep.benchmarks.measure.Machine;
 import io.lockstep.cell.CellReport;
@@ -43,6 +44,9 @@ public final class FailoverCommand implements Callable<Integer> {
 
     @Mixin
     private BenchOptions options = new BenchOptions();
+
+    @Mixin
+    private CellSettings cell = new CellSettings();
 
     @Option(names = "--kills", paramLabel = "N", description = "Number of kills (default: 100; 2 with --quick).")
     private @Nullable Integer kills;
@@ -129,7 +133,8 @@ public final class FailoverCommand implements Callable<Integer> {
 
     private CellReport measureKills(Figures figures, Path directory, int count) throws IOException {
         final Outcome outcome = FailoverBench.run(
-                new FailoverBench.Plan(directory, count, isGraceful, speed, seed, settings), System.err::println);
+                new FailoverBench.Plan(directory, count, isGraceful, speed, seed, cell.harness(), settings),
+                System.err::println);
         describe(figures, count);
         add(figures, outcome);
         return outcome.report();
@@ -174,9 +179,9 @@ public final class FailoverCommand implements Callable<Integer> {
                 "settings",
                 String.format(
                         "Three members, paper venue, feed and order gateway, each in its own process on this machine."
-                                + " Members as in ops/config/node.conf%s. Strategies of ops/config/cell.conf, with market makers"
+                                + " The cell has %s%s. Strategies of ops/config/cell.conf, with market makers"
                                 + " that requote at most every 40 ms. Synthetic market at speed %s.",
-                        settings.isEmpty() ? "" : ", with " + String.join(", ", settings), speed));
+                        cell.describe(), settings.isEmpty() ? "" : ", with " + String.join(", ", settings), speed));
         figures.say(
                 "method",
                 String.format(

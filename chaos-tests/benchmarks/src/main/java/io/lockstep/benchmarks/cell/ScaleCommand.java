@@ -3,6 +3,7 @@ package io.lockstep.benchmarks.cell;
 import io.lockstep.benchmarks.cell.CellRun.Outcome;
 import io.lockstep.benchmarks.cluster.ClusterRun;
 import io.lockstep.benchmarks.measure.BenchOptions;
+import io.lockstep.benchmarks.measure.CellSettings;
 import io.lockstep.benchmarks.measure.Figures;
 import io.lockstep.benchmarks.measure.Machine;
 import io.lockstep.cell.Cell;
@@ -119,7 +120,7 @@ public final class ScaleCommand implements Callable<Integer> {
         if (recordings != null) {
             final Path step = directory.resolve("disk");
             final DiskPerDay disk = new DiskPerDay(recordings, isFullRecording);
-            if (!passesAudit(disk.run(step, options.orDefault(seconds, 180, 2), figures), step)) {
+            if (!passesAudit(disk.run(settings.harness(), step, options.orDefault(seconds, 180, 2), figures), step)) {
                 return 1;
             }
         }
@@ -153,7 +154,7 @@ public final class ScaleCommand implements Callable<Integer> {
             final ClusterRun.Outcome echo = ClusterRun.run(
                     ClusterRun.Service.ECHO,
                     new ClusterRun.Load(rate, length),
-                    settings.echo(),
+                    settings.members(),
                     directory.resolve("echo"));
             printStep("scale.at" + rate, outcome, log, echo);
             areAllSustained &= log.marketEvents() >= MIN_LOGGED * rate * outcome.seconds()

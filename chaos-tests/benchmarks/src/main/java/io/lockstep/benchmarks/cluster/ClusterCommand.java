@@ -4,6 +4,7 @@ import io.lockstep.benchmarks.cluster.ClusterRun.Load;
 import io.lockstep.benchmarks.cluster.ClusterRun.Outcome;
 import io.lockstep.benchmarks.cluster.ClusterRun.Service;
 import io.lockstep.benchmarks.measure.BenchOptions;
+import io.lockstep.benchmarks.measure.CellSettings;
 import io.lockstep.benchmarks.measure.Figures;
 import io.lockstep.benchmarks.measure.Machine;
 import io.lockstep.benchmarks.measure.Median;
@@ -34,6 +35,9 @@ import picocli.CommandLine.Spec;
 public final class ClusterCommand implements Callable<Integer> {
     @Mixin
     private BenchOptions options = new BenchOptions();
+
+    @Mixin
+    private CellSettings cell = new CellSettings();
 
     @Option(
             names = "--rate",
@@ -81,9 +85,8 @@ public final class ClusterCommand implements Callable<Integer> {
         }
         figures.say(
                 "settings",
-                "Three members as in ops/config/node.conf (shared threads with back-off, replicated"
-                        + " durability), each in its own process; 69-byte messages; client, driver and members on this"
-                        + " machine.");
+                "Three members with " + cell.describe()
+                        + ", each in its own process; 69-byte messages; client, driver and members on this machine.");
         figures.say(
                 "method",
                 String.format(
@@ -129,7 +132,7 @@ public final class ClusterCommand implements Callable<Integer> {
         final Path parent = dataDir == null ? Files.createTempDirectory("lockstep-bench-") : dataDir;
         for (int run = 0; run < 2 * runs; run++) {
             final Service service = Service.values()[((run + 1) / 2) % 2];
-            final Outcome outcome = ClusterRun.run(service, load, List.of(), parent.resolve("run-" + run));
+            final Outcome outcome = ClusterRun.run(service, load, cell.members(), parent.resolve("run-" + run));
             System.err.printf("run %d of %d: %s %s%n", run + 1, 2 * runs, service, outcome);
             outcomes.computeIfAbsent(service, key -> new ArrayList<>()).add(outcome);
         }

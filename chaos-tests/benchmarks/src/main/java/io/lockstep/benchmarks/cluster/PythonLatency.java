@@ -98,12 +98,14 @@ public final class PythonLatency {
 
     private final Path directory;
     private final int seconds;
+    private final List<String> memberSettings;
     private final List<Double> medians = new ArrayList<>();
 
     /** @param seconds of each measurement, after a warm-up that is as long */
-    public PythonLatency(Path directory, int seconds) {
+    public PythonLatency(Path directory, int seconds, List<String> memberSettings) {
         this.directory = directory;
         this.seconds = seconds;
+        this.memberSettings = memberSettings;
     }
 
     public void run(Figures figures) throws IOException {
@@ -117,14 +119,15 @@ public final class PythonLatency {
         final double bare = ClusterRun.run(
                         ClusterRun.Service.ECHO,
                         new ClusterRun.Load(RATE, seconds),
-                        List.of(),
+                        memberSettings,
                         directory.resolve("bare"))
                 .micros(50);
         figures.add("python.bareRoundTrip.p50Micros", bare, "us");
         final Path jar = JarBuilder.build("Asks", STRATEGY, directory);
         final String kind = StrategyJars.of(jar).resolve("asks");
-        try (BenchCluster cluster = new BenchCluster(
-                        directory.resolve("cell"), 3, NodeMain.class.getName(), List.of("strategies=" + jar));
+        final List<String> settings = new ArrayList<>(memberSettings);
+        settings.add("strategies=" + jar);
+        try (BenchCluster cluster = new BenchCluster(directory.resolve("cell"), 3, NodeMain.class.getName(), settings);
                 RuntimeDirectory runtime = new RuntimeDirectory("bench");
                 MediaDriver driver = EmbeddedDriver.launch(runtime);
                 TradingLoad trading = new TradingLoad(cluster, driver.aeronDirectoryName());

@@ -2,6 +2,7 @@ package io.lockstep.benchmarks.cluster;
 
 import io.aeron.driver.MediaDriver;
 import io.lockstep.benchmarks.measure.BenchOptions;
+import io.lockstep.benchmarks.measure.CellSettings;
 import io.lockstep.benchmarks.measure.Figures;
 import io.lockstep.benchmarks.measure.Machine;
 import io.lockstep.benchmarks.measure.Median;
@@ -13,7 +14,6 @@ import io.lockstep.process.log.EmbeddedDriver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.Callable;
 import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +33,9 @@ import picocli.CommandLine.Spec;
 public final class SnapshotCommand implements Callable<Integer> {
     @Mixin
     private BenchOptions options = new BenchOptions();
+
+    @Mixin
+    private CellSettings settings = new CellSettings();
 
     @Option(names = "--orders", paramLabel = "N", description = "Open orders (default: 100000; 1000 with --quick).")
     private @Nullable Integer orders;
@@ -75,8 +78,8 @@ public final class SnapshotCommand implements Callable<Integer> {
         figures.say(
                 "settings",
                 String.format(
-                        "members: %d, as in ops/config/node.conf; %,d open orders on %,d instruments",
-                        size, open, SnapshotPause.INSTRUMENTS));
+                        "members: %d, with %s; %,d open orders on %,d instruments",
+                        size, settings.describe(), open, SnapshotPause.INSTRUMENTS));
         figures.say(
                 "method",
                 String.format(
@@ -85,7 +88,7 @@ public final class SnapshotCommand implements Callable<Integer> {
                         snapshots));
         final Path directory = Files.createTempDirectory("lockstep-bench-");
         final AcceptingVenue venue = new AcceptingVenue();
-        try (BenchCluster cluster = new BenchCluster(directory, size, NodeMain.class.getName(), List.of());
+        try (BenchCluster cluster = new BenchCluster(directory, size, NodeMain.class.getName(), settings.members());
                 RuntimeDirectory runtime = new RuntimeDirectory("bench");
                 MediaDriver driver = EmbeddedDriver.launch(runtime);
                 ClusterLog log = new ClusterLog(cluster, driver.aeronDirectoryName(), venue)) {

@@ -2,6 +2,7 @@ package io.lockstep.benchmarks.python;
 
 import io.lockstep.benchmarks.cluster.PythonLatency;
 import io.lockstep.benchmarks.measure.BenchOptions;
+import io.lockstep.benchmarks.measure.CellSettings;
 import io.lockstep.benchmarks.measure.Figures;
 import io.lockstep.benchmarks.measure.Machine;
 import io.lockstep.codecs.Release;
@@ -29,6 +30,9 @@ import picocli.CommandLine.Spec;
 public final class PythonCommand implements Callable<Integer> {
     @Mixin
     private BenchOptions options = new BenchOptions();
+
+    @Mixin
+    private CellSettings settings = new CellSettings();
 
     @Option(
             names = "--rounds",
@@ -68,7 +72,7 @@ public final class PythonCommand implements Callable<Integer> {
                 new BotBacktestBench(folder, options.quick()).run(figures, options.orDefault(rounds, 5, 1));
             }
             if (!isBacktestOnly) {
-                new PythonLatency(folder, options.orDefault(seconds, 6, 1)).run(figures);
+                new PythonLatency(folder, options.orDefault(seconds, 6, 1), settings.members()).run(figures);
             }
         } finally {
             IoUtil.delete(folder.toFile(), true);
