@@ -70,7 +70,11 @@ final class DeployedVenue implements WorkLoop.Worker {
             final Path ledger = slot.directory().resolve(VenueLedger.FILE_NAME);
             final long bytes = ledger.toFile().length();
             if (bytes != syncedBytes.getOrDefault(ledger, 0L)) {
-                DurableFiles.forceCreated(ledger);
+                if (syncedBytes.containsKey(ledger)) {
+                    DurableFiles.forceData(ledger); // a ledger is never renamed, so its directory entry is on disk
+                } else {
+                    DurableFiles.forceCreated(ledger);
+                }
                 syncedBytes.put(ledger, bytes);
             }
         }
