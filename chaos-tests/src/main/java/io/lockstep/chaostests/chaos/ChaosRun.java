@@ -1,7 +1,6 @@
 package io.lockstep.chaostests.chaos;
 
 import io.lockstep.cell.CellReport;
-import io.lockstep.cell.RestoreDrill;
 import io.lockstep.cell.audit.VenueLedgerFile;
 import io.lockstep.cell.scenario.ScenarioRunner;
 import io.lockstep.chaostests.chaos.containers.ContainerCell;
@@ -16,6 +15,7 @@ import io.lockstep.chaostests.history.Edn;
 import io.lockstep.chaostests.history.History;
 import io.lockstep.chaostests.history.RunReport;
 import io.lockstep.chaostests.history.Verdict;
+import io.lockstep.chaostests.recovery.RestoreDrill;
 import io.lockstep.chaostests.reference.TraderChecks;
 import io.lockstep.chaostests.upgrade.ReleasedBuild;
 import io.lockstep.codecs.Release;

@@ -1,6 +1,5 @@
 package io.lockstep.chaostests.chaos;
 
-import io.lockstep.cell.RecoveryCheck;
 import io.lockstep.chaostests.chaos.containers.ContainerCell;
 import io.lockstep.chaostests.chaos.containers.ContainerProcess;
 import io.lockstep.chaostests.chaos.faults.Fault;
@@ -12,6 +11,7 @@ import io.lockstep.chaostests.history.LogView;
 import io.lockstep.chaostests.history.MemberLog;
 import io.lockstep.chaostests.history.Operation;
 import io.lockstep.chaostests.history.Outcome;
+import io.lockstep.chaostests.recovery.RecoveryCheck;
 import io.lockstep.statemachine.engine.risk.StateCause;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package io.lockstep.chaostests.reference;
 
 import io.lockstep.cell.Cell;
-import io.lockstep.cell.RecoveryCheck;
 import io.lockstep.cell.audit.VenueLedgerFile;
 import io.lockstep.cell.deploy.status.CellStatus;
 import io.lockstep.cell.deploy.status.ProcessProbe;
 import io.lockstep.chaostests.history.Check;
+import io.lockstep.chaostests.recovery.RecoveryCheck;
 import io.lockstep.chaostests.reference.OwnerLedger.Backstop;
 import io.lockstep.process.HostPort;
 import io.lockstep.process.deployment.ProcessKind;

@@ -79,7 +79,7 @@ public final class CellObserver implements AutoCloseable {
      * @param cell the cell number in client order ids
      * @param other shares the stream; may be null
      */
-    CellObserver(
+    public CellObserver(
             ObservedLog source,
             String aeronDirectory,
             StrategyFactory strategies,

@@ -15,7 +15,6 @@ import io.lockstep.archivetools.whatif.WhatIf;
 import io.lockstep.archivetools.why.Latest;
 import io.lockstep.archivetools.why.Story;
 import io.lockstep.archivetools.why.Why;
-import io.lockstep.cell.audit.StoryAudit;
 import io.lockstep.cell.audit.VenueLedgerFile;
 import java.io.IOException;
 import java.nio.file.Files;

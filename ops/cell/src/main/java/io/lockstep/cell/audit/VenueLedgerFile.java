@@ -83,7 +83,7 @@ public final class VenueLedgerFile {
         }
 
         /** A fill's id in the log. A protocol with text ids reports the name-based UUID of the number. */
-        long loggedTradeId(Line order) {
+        public long loggedTradeId(Line order) {
             return order.text("ids").equals("uuid")
                     ? TextIds.number(UUID.nameUUIDFromBytes(text("tradeId").getBytes(StandardCharsets.US_ASCII))
                             .toString())
@@ -100,7 +100,7 @@ public final class VenueLedgerFile {
         }
 
         /** Of any field; empty where it is not there. */
-        String text(String name) {
+        public String text(String name) {
             return fields.getOrDefault(name, "");
         }
 

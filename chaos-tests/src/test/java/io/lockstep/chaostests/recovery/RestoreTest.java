@@ -1,7 +1,9 @@
-package io.lockstep.cell;
+package io.lockstep.chaostests.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.cell.Cell;
+import io.lockstep.cell.TradingCell;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -19,10 +21,7 @@ final class RestoreTest {
     @Test
     @Timeout(value = 6, unit = TimeUnit.MINUTES)
     void shouldHaltAndUseNewIdsEachTimeTheSameStaleBackupIsRestored() throws IOException {
-        final Cell cell = new Cell(
-                directory,
-                new Cell.Plan(new Cell.Market("synthetic", "0.25", 11), null, 1),
-                (_, settings) -> new InProcessMember(settings));
+        final Cell cell = new Cell(directory, new Cell.Plan(new Cell.Market("synthetic", "0.25", 11), null, 1));
         try (TradingCell _ = new TradingCell(cell, _ -> {})) {
             final RestoreDrill drill = new RestoreDrill(cell, () -> {}, _ -> true);
             assertThat(drill.restore(false)).isEmpty();

@@ -1,4 +1,4 @@
-package io.lockstep.cell;
+package io.lockstep.compatibility;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,8 +7,11 @@ import io.lockstep.archivetools.silence.Activity;
 import io.lockstep.archivetools.silence.WhyNot;
 import io.lockstep.archivetools.why.Story;
 import io.lockstep.archivetools.why.Why;
+import io.lockstep.cell.Cell;
+import io.lockstep.cell.CellProcess;
+import io.lockstep.cell.CellReport;
+import io.lockstep.cell.TradingCell;
 import io.lockstep.cell.audit.CommittedOrders;
-import io.lockstep.cell.audit.StoryAudit;
 import io.lockstep.cell.audit.VenueLedgerFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,8 +49,7 @@ final class StoriesTest {
     @Test
     void everyStoryIsWholeAndTrue() throws IOException {
         final Cell.Plan plan = new Cell.Plan(new Cell.Market("synthetic", "1", 23), null, 1, 1, BAD_VENUE, List.of());
-        try (TradingCell trading = new TradingCell(
-                new Cell(directory, plan, (id, settings) -> new InProcessMember(settings)), event -> {})) {
+        try (TradingCell trading = new TradingCell(new Cell(directory, plan), event -> {})) {
             awaitOrders(trading);
             final CellProcess leader = trading.killLeader();
             awaitOrders(trading);

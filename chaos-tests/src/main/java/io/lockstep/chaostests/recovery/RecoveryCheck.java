@@ -1,6 +1,9 @@
-package io.lockstep.cell;
+package io.lockstep.chaostests.recovery;
 
 import io.aeron.driver.MediaDriver;
+import io.lockstep.cell.Cell;
+import io.lockstep.cell.CellObserver;
+import io.lockstep.cell.TradingCell;
 import io.lockstep.cell.audit.VenueLedgerFile;
 import io.lockstep.gatewayegress.observer.ObservedLog;
 import io.lockstep.gatewayingress.command.Commands;

@@ -1,8 +1,10 @@
-package io.lockstep.cell.audit;
+package io.lockstep.compatibility;
 
 import io.lockstep.archivetools.silence.Activity;
 import io.lockstep.archivetools.silence.Silence;
 import io.lockstep.archivetools.why.Story;
+import io.lockstep.cell.audit.CommittedOrders;
+import io.lockstep.cell.audit.VenueLedgerFile;
 import io.lockstep.codecs.ClientOrderId;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -22,7 +24,7 @@ import java.util.stream.Collectors;
  * Whether the stories that a cell's logs and journals tell of its orders are whole, and what the venue wrote down itself, and what
  * members' logs say where they are read without them.
  */
-public final class StoryAudit {
+final class StoryAudit {
     private final Map<String, VenueLedgerFile.Line> orders = new HashMap<>();
     private final Map<String, VenueLedgerFile.Line> fills = new HashMap<>();
     /** The venue's codes. */
@@ -54,7 +56,7 @@ public final class StoryAudit {
      * @param cell the number of the cell in the orders' names
      * @return what is missing, or not as the venue has it; nothing where all is well
      */
-    public static List<String> of(List<VenueLedgerFile.Line> ledger, List<Story> stories, int cell) {
+    static List<String> of(List<VenueLedgerFile.Line> ledger, List<Story> stories, int cell) {
         final StoryAudit audit = new StoryAudit(ledger, cell);
         final Set<String> told = new HashSet<>();
         for (final Story story : stories) {
@@ -86,7 +88,7 @@ public final class StoryAudit {
      *
      * @return what is otherwise in it; nothing where all is well
      */
-    public static List<String> of(CommittedOrders log, List<Story> stories) {
+    static List<String> of(CommittedOrders log, List<Story> stories) {
         final Map<String, String> told = new TreeMap<>();
         final Map<String, Long> refusals = new TreeMap<>();
         for (final Story story : stories) {
@@ -141,7 +143,7 @@ public final class StoryAudit {
      *
      * @param period that was looked at each time
      */
-    public static List<String> of(Collection<Activity> activities, Duration period) {
+    static List<String> of(Collection<Activity> activities, Duration period) {
         final List<String> findings = new ArrayList<>();
         for (final Activity activity : activities) {
             long lengthNs = 0;

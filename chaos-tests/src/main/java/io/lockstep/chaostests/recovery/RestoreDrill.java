@@ -1,5 +1,7 @@
-package io.lockstep.cell;
+package io.lockstep.chaostests.recovery;
 
+import io.lockstep.cell.Cell;
+import io.lockstep.cell.CellProcess;
 import io.lockstep.cell.audit.VenueLedgerFile;
 import io.lockstep.clusternode.BackupMain;
 import io.lockstep.statemachine.engine.risk.StateCause;
