@@ -6,13 +6,14 @@
   <parent><groupId>io.lockstep</groupId><artifactId>lockstep</artifactId><version>0.7.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>services</artifactId>
   <name>Lockstep test services</name>
-  <description>Starts real Kafka, PostgreSQL and Valkey servers, and Chromium, for tests, chaos runs and benchmarks. Also compares restored engines.</description>
+  <description>What tests, chaos runs and benchmarks share: real servers, Chromium, the scenario runner, and the comparison of restored engines.</description>
 
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>codecs</artifactId></dependency>
     <dependency><groupId>org.opentest4j</groupId><artifactId>opentest4j</artifactId><version>1.3.0</version></dependency>
     <dependency><groupId>io.opentelemetry.proto</groupId><artifactId>opentelemetry-proto</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <!-- The broker runs in its own JVM, from target/lib. Optional keeps it off the class path of dependent modules. -->
     <dependency>

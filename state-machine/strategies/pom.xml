@@ -10,5 +10,6 @@
 
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>state-machine</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>services</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -6,7 +6,7 @@ import io.lockstep.archivetools.recorded.ScriptedCell;
 import io.lockstep.archivetools.why.Latest;
 import io.lockstep.archivetools.why.Story;
 import io.lockstep.archivetools.why.Why;
-import io.lockstep.strategies.JarBuilder;
+import io.lockstep.services.JarBuilder;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;

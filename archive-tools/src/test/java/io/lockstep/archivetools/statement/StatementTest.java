@@ -13,7 +13,7 @@ import io.lockstep.archivetools.history.History;
 import io.lockstep.archivetools.history.Watcher;
 import io.lockstep.archivetools.profit.PnlMain;
 import io.lockstep.archivetools.recorded.ScriptedCell;
-import io.lockstep.strategies.JarBuilder;
+import io.lockstep.services.JarBuilder;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,4 +1,4 @@
-/** Real servers as child processes on loopback, for tests, chaos runs and benchmarks. */
+/** Real servers as child processes on loopback, and other helpers for tests, chaos runs and benchmarks. */
 @NullMarked
 package io.lockstep.services;
 

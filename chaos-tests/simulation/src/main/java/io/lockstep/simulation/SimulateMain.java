@@ -1,9 +1,9 @@
 package io.lockstep.simulation;
 
-import io.lockstep.cell.audit.ResultTable;
 import io.lockstep.codecs.Release;
 import io.lockstep.codecs.venue.ExchangeNames;
 import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.services.ResultTable;
 import io.lockstep.simulation.month.Months;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.statemachine.engine.Levels;

@@ -3,8 +3,8 @@ package io.lockstep.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.lockstep.cell.ChildOutput;
 import io.lockstep.cell.ChildProcess;
+import io.lockstep.services.ChildOutput;
 import io.lockstep.simulation.harm.HedgeResults;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.Mark;

@@ -1,8 +1,6 @@
 package io.lockstep.chaostests.chaos;
 
-import io.lockstep.cell.audit.ResultTable;
 import io.lockstep.cell.demo.Durations;
-import io.lockstep.cell.scenario.ScenarioRunner;
 import io.lockstep.chaostests.chaos.containers.Images;
 import io.lockstep.chaostests.connect.ConnectChaos;
 import io.lockstep.chaostests.firm.FirmChaos;
@@ -11,6 +9,8 @@ import io.lockstep.chaostests.python.BotChaos;
 import io.lockstep.chaostests.python.WorkerChaos;
 import io.lockstep.chaostests.reference.StoredCell;
 import io.lockstep.codecs.Release;
+import io.lockstep.services.ResultTable;
+import io.lockstep.services.ScenarioRunner;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,7 +2,6 @@ package io.lockstep.chaostests.chaos;
 
 import io.lockstep.cell.CellReport;
 import io.lockstep.cell.audit.VenueLedgerFile;
-import io.lockstep.cell.scenario.ScenarioRunner;
 import io.lockstep.chaostests.chaos.containers.ContainerCell;
 import io.lockstep.chaostests.chaos.containers.ContainerCell.Workload;
 import io.lockstep.chaostests.chaos.containers.LoopDisk;
@@ -19,6 +18,7 @@ import io.lockstep.chaostests.recovery.RestoreDrill;
 import io.lockstep.chaostests.reference.TraderChecks;
 import io.lockstep.chaostests.upgrade.ReleasedBuild;
 import io.lockstep.codecs.Release;
+import io.lockstep.services.ScenarioRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package io.lockstep.chaostests.connect;
 
 import io.lockstep.cell.CellProcess;
 import io.lockstep.cell.CellReport;
-import io.lockstep.cell.scenario.ScenarioRunner;
 import io.lockstep.services.Kcat;
+import io.lockstep.services.ScenarioRunner;
 import io.lockstep.services.Server;
 import java.io.IOException;
 import java.sql.SQLException;

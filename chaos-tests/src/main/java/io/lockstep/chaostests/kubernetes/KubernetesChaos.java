@@ -1,10 +1,10 @@
 package io.lockstep.chaostests.kubernetes;
 
 import io.lockstep.cell.CellReport;
-import io.lockstep.cell.scenario.ScenarioRunner;
 import io.lockstep.chaostests.chaos.containers.HostCommands;
 import io.lockstep.codecs.Release;
 import io.lockstep.process.status.MemberStatus;
+import io.lockstep.services.ScenarioRunner;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -66,7 +66,7 @@ public final class KubernetesChaos {
             loseVolume();
             upgrade();
             final CellReport report = audit();
-            run.audit(report);
+            run.audit(report.audit().venueOrders(), report.isGood(), report.summary());
             run.result(Map.of("audit", report.summary()));
             run.report("running a parameter search as an indexed Job");
             SplitSearch.check(node, release, directory.resolve("search"));

@@ -2,9 +2,9 @@ package io.lockstep.chaostests.python;
 
 import io.lockstep.cell.CellObserver;
 import io.lockstep.cell.PythonService;
-import io.lockstep.cell.scenario.ScenarioRunner;
 import io.lockstep.gatewayingress.command.BotRegistry;
 import io.lockstep.process.ProcessClock;
+import io.lockstep.services.ScenarioRunner;
 import io.lockstep.statemachine.engine.bot.BotKind;
 import io.lockstep.statemachine.engine.bot.BotLease;
 import io.lockstep.statemachine.engine.bot.BotListener;

@@ -3,15 +3,16 @@ package io.lockstep.chaostests.python;
 import io.lockstep.archivetools.ArchiveMain;
 import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellFiles;
+import io.lockstep.cell.CellReport;
 import io.lockstep.cell.ChildProcess;
 import io.lockstep.cell.Harness;
 import io.lockstep.cell.OwnStrategies;
 import io.lockstep.cell.PythonService;
 import io.lockstep.cell.TradingCell;
 import io.lockstep.cell.audit.VenueLedgerFile;
-import io.lockstep.cell.scenario.ScenarioRunner;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.python.Python;
+import io.lockstep.services.ScenarioRunner;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -130,7 +131,8 @@ final class PythonChaos implements AutoCloseable {
     void finish() throws IOException {
         services.forEach(PythonService::close);
         services.clear();
-        run.audit(trading.finish());
+        final CellReport report = trading.finish();
+        run.audit(report.audit().venueOrders(), report.isGood(), report.summary());
         final Path log = cell.logs().resolve("verify.log");
         final ProcessBuilder verify = new ProcessBuilder(ChildProcess.command(
                         "-Xmx512m",

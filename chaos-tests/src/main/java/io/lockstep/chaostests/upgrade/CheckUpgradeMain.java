@@ -1,15 +1,16 @@
 package io.lockstep.chaostests.upgrade;
 
 import io.lockstep.cell.Cell;
+import io.lockstep.cell.CellReport;
 import io.lockstep.cell.ChildProcess;
 import io.lockstep.cell.Harness;
 import io.lockstep.cell.ThisMachine;
 import io.lockstep.cell.TradingCell;
-import io.lockstep.cell.scenario.ScenarioRunner;
 import io.lockstep.chaostests.reference.Installation;
 import io.lockstep.chaostests.reference.ReferenceCell;
 import io.lockstep.chaostests.reference.TraderChecks;
 import io.lockstep.codecs.Release;
+import io.lockstep.services.ScenarioRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,7 +85,8 @@ public final class CheckUpgradeMain implements Callable<Integer> {
             run.started();
             new CellUpgrade(trading, process -> ((UpgradedProcess) process).change(), SOME_ORDERS, run::report).run();
             trader.run().forEach(check -> check.findings().forEach(run::violation));
-            run.audit(ReferenceCell.finish(trading));
+            final CellReport report = ReferenceCell.finish(trading);
+            run.audit(report.audit().venueOrders(), report.isGood(), report.summary());
         }
     }
 
@@ -98,7 +100,8 @@ public final class CheckUpgradeMain implements Callable<Integer> {
         try (TradingCell trading = new TradingCell(cell, run::report, true, null, released.operator(cell))) {
             run.started();
             new CellUpgrade(trading, process -> ((UpgradedProcess) process).change(), SOME_ORDERS, run::report).run();
-            run.audit(trading.finish());
+            final CellReport report = trading.finish();
+            run.audit(report.audit().venueOrders(), report.isGood(), report.summary());
         }
     }
 }

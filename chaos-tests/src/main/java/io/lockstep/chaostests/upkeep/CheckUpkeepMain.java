@@ -1,11 +1,11 @@
 package io.lockstep.chaostests.upkeep;
 
 import io.lockstep.cell.demo.Durations;
-import io.lockstep.cell.scenario.ScenarioRunner;
 import io.lockstep.chaostests.chaos.containers.LoopDisk;
 import io.lockstep.chaostests.upgrade.ReleasedBuild;
 import io.lockstep.codecs.FileErrors;
 import io.lockstep.codecs.Release;
+import io.lockstep.services.ScenarioRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lockstep.cell.Harness;
-import io.lockstep.cell.scenario.ScenarioRunner;
 import io.lockstep.chaostests.chaos.containers.Images;
 import io.lockstep.chaostests.chaos.containers.LoopDisk;
 import io.lockstep.chaostests.chaos.faults.FaultKind.Needs;
 import io.lockstep.python.Python;
+import io.lockstep.services.ScenarioRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -16,7 +16,7 @@ import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.supervision.PidFile;
 import io.lockstep.services.Await;
-import io.lockstep.strategies.JarBuilder;
+import io.lockstep.services.JarBuilder;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -11,7 +11,7 @@ import io.lockstep.process.log.AppliedCopy;
 import io.lockstep.process.log.DeployedBots;
 import io.lockstep.process.log.MemberFiles;
 import io.lockstep.process.log.UsersCopy;
-import io.lockstep.strategies.JarBuilder;
+import io.lockstep.services.JarBuilder;
 import io.lockstep.strategies.KeptStrategies;
 import io.lockstep.strategies.Quarantines;
 import io.lockstep.strategies.StrategyFolder;

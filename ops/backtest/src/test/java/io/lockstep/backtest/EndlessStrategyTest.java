@@ -3,9 +3,9 @@ package io.lockstep.backtest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lockstep.services.JarBuilder;
 import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
-import io.lockstep.strategies.JarBuilder;
 import io.lockstep.strategies.StrategyJars;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.lockstep.backtest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.lockstep.strategies.JarBuilder;
+import io.lockstep.services.JarBuilder;
 import io.lockstep.strategies.StrategyJar;
 import io.lockstep.strategyapi.Hedge;
 import io.lockstep.strategyapi.Instrument;

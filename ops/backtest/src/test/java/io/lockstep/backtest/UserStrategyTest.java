@@ -2,7 +2,7 @@ package io.lockstep.backtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lockstep.strategies.JarBuilder;
+import io.lockstep.services.JarBuilder;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -2,9 +2,9 @@ package io.lockstep.cell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.services.JarBuilder;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
-import io.lockstep.strategies.JarBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lockstep.archivetools.ArchiveMain;
 import io.lockstep.backtest.BacktestMain;
 import io.lockstep.cell.demo.DemoMain;
+import io.lockstep.services.ChildOutput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

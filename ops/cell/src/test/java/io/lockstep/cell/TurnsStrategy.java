@@ -1,6 +1,6 @@
 package io.lockstep.cell;
 
-import io.lockstep.strategies.JarBuilder;
+import io.lockstep.services.JarBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -14,7 +14,7 @@ import io.lockstep.edge.people.Role;
 import io.lockstep.edge.people.Scope;
 import io.lockstep.marketfiles.command.DataMain;
 import io.lockstep.process.log.UsersCopy;
-import io.lockstep.strategies.JarBuilder;
+import io.lockstep.services.JarBuilder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

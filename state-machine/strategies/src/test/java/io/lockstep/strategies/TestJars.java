@@ -1,5 +1,6 @@
 package io.lockstep.strategies;
 
+import io.lockstep.services.JarBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

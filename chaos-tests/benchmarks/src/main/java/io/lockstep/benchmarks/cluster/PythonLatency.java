@@ -13,7 +13,7 @@ import io.lockstep.gatewayingress.command.OperatorConfig;
 import io.lockstep.gatewayingress.command.OperatorDesk;
 import io.lockstep.process.RuntimeDirectory;
 import io.lockstep.process.log.EmbeddedDriver;
-import io.lockstep.strategies.JarBuilder;
+import io.lockstep.services.JarBuilder;
 import io.lockstep.strategies.StrategyJars;
 import java.io.IOException;
 import java.io.UncheckedIOException;

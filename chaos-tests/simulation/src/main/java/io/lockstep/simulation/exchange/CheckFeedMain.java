@@ -1,9 +1,9 @@
 package io.lockstep.simulation.exchange;
 
-import io.lockstep.cell.scenario.ScenarioRunner;
 import io.lockstep.codecs.Release;
 import io.lockstep.gatewayingress.feed.FeedFactory;
 import io.lockstep.gatewayingress.feed.FrameSource;
+import io.lockstep.services.ScenarioRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

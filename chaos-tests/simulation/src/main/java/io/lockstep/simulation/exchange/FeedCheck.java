@@ -3,11 +3,12 @@ package io.lockstep.simulation.exchange;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellProcess;
+import io.lockstep.cell.CellReport;
 import io.lockstep.cell.Harness;
 import io.lockstep.cell.TradingCell;
-import io.lockstep.cell.scenario.ScenarioRunner;
 import io.lockstep.process.RuntimeDirectory;
 import io.lockstep.process.log.EmbeddedDriver;
+import io.lockstep.services.ScenarioRunner;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,7 +48,8 @@ final class FeedCheck {
             if (trading.ledger().orders() == 0) {
                 run.violation("no order reached the venue");
             }
-            run.audit(trading.finish());
+            final CellReport report = trading.finish();
+            run.audit(report.audit().venueOrders(), report.isGood(), report.summary());
             if (books.compared() == 0) {
                 run.violation("no book matched the exchange's");
             }

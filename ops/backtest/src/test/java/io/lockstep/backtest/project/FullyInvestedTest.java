@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.backtest.BacktestMain;
 import io.lockstep.backtest.TestData;
-import io.lockstep.strategies.JarBuilder;
+import io.lockstep.services.JarBuilder;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

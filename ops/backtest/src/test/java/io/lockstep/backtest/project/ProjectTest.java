@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lockstep.codecs.Release;
-import io.lockstep.strategies.JarBuilder;
+import io.lockstep.services.JarBuilder;
 import io.lockstep.strategies.StrategyJar;
 import io.lockstep.strategies.StrategyKind;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lockstep.backtest.PaperMarket;
-import io.lockstep.strategies.JarBuilder;
+import io.lockstep.services.JarBuilder;
 import io.lockstep.strategies.StrategyJars;
 import java.io.IOException;
 import java.io.PrintWriter;

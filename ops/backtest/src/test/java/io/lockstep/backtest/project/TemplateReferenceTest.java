@@ -8,7 +8,7 @@ import io.lockstep.backtest.BacktestMain;
 import io.lockstep.backtest.TestData;
 import io.lockstep.backtest.project.ReferenceStrategies.Fill;
 import io.lockstep.marketfiles.command.DataMain;
-import io.lockstep.strategies.JarBuilder;
+import io.lockstep.services.JarBuilder;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

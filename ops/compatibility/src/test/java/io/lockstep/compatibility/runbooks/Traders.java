@@ -2,8 +2,8 @@ package io.lockstep.compatibility.runbooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.services.JarBuilder;
 import io.lockstep.services.Server;
-import io.lockstep.strategies.JarBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

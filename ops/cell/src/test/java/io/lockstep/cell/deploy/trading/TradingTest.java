@@ -26,7 +26,7 @@ import io.lockstep.process.deployment.OverriddenSettings;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.deployment.SelectedInstruments;
 import io.lockstep.python.Python;
-import io.lockstep.strategies.JarBuilder;
+import io.lockstep.services.JarBuilder;
 import io.lockstep.venue.VenueConfig;
 import java.io.IOException;
 import java.math.BigDecimal;

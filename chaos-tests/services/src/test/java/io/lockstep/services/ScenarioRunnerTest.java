@@ -1,4 +1,4 @@
-package io.lockstep.cell.scenario;
+package io.lockstep.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -31,7 +31,7 @@ final class ScenarioRunnerTest {
         final ScenarioRunner run = new ScenarioRunner(directory.resolve("run"), 1, _ -> {});
         run.execute(_ -> run.result(Map.of("kills", 2, "limit", new BigDecimal("3000.00"))));
         assertThat(run.finish(false)).isZero();
-        assertThat(run.json()).contains("\"kills\":2", "3000.00", "\"violations\":[]");
+        assertThat(run.json()).contains("\"kills\":2", "\"limit\":\"3000.00\"", "\"violations\":[]");
         assertThat(directory).isEmptyDirectory();
     }
 }

@@ -1,4 +1,4 @@
-package io.lockstep.strategies;
+package io.lockstep.services;
 
 import java.io.File;
 import java.io.IOException;
@@ -27,18 +27,18 @@ public final class JarBuilder {
      * Compiles all sources below a folder.
      *
      * @param classPath in front of this process's own; may be empty
-     * @throws StrategyJarException with what the compiler says
+     * @throws IllegalArgumentException with what the compiler says
      */
     public static void compile(Path sources, Path classes, List<Path> classPath) throws IOException {
         final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
-            throw new StrategyJarException("this Java has no compiler: install a JDK, for example Eclipse Temurin");
+            throw new IllegalStateException("this Java has no compiler: install a JDK, for example Eclipse Temurin");
         }
         final List<Path> files = files(sources).stream()
                 .filter(file -> file.toString().endsWith(SOURCE))
                 .toList();
         if (files.isEmpty()) {
-            throw new StrategyJarException("there is no Java source below " + sources);
+            throw new IllegalArgumentException("there is no Java source below " + sources);
         }
         final List<String> path = new ArrayList<>();
         classPath.forEach(entry -> path.add(entry.toString()));
@@ -61,7 +61,7 @@ public final class JarBuilder {
                             manager.getJavaFileObjectsFromPaths(files))
                     .call();
             if (!isGood) {
-                throw new StrategyJarException(
+                throw new IllegalArgumentException(
                         "the strategy does not compile:\n" + said.toString().strip());
             }
         }
@@ -98,7 +98,7 @@ public final class JarBuilder {
     /** All regular files below a folder, in the order of their names. */
     private static List<Path> files(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
-            throw new StrategyJarException("there is no directory " + folder);
+            throw new IllegalArgumentException("there is no directory " + folder);
         }
         try (Stream<Path> all = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
             return all.filter(Files::isRegularFile).sorted().toList();

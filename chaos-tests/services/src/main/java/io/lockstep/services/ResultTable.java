@@ -1,4 +1,4 @@
-package io.lockstep.cell.audit;
+package io.lockstep.services;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

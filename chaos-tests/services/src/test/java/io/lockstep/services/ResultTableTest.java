@@ -1,4 +1,4 @@
-package io.lockstep.cell.audit;
+package io.lockstep.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.lockstep.cell;
+package io.lockstep.services;
 
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,12 +1,14 @@
-package io.lockstep.cell.scenario;
+package io.lockstep.services;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.lockstep.cell.CellReport;
-import io.lockstep.events.EventJson;
-import io.lockstep.process.status.StatusJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -25,7 +27,13 @@ import java.util.stream.Stream;
  * and reports them. {@code timeline.jsonl} has lines such as {@code {"ns":…,"what":"strike","kind":"kill-leader","text":…}}.
  */
 public final class ScenarioRunner {
-    private static final ObjectMapper JSON = EventJson.newMapper();
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .withConfigOverride(
+                    BigDecimal.class, type -> type.setFormat(JsonFormat.Value.forShape(JsonFormat.Shape.STRING)))
+            .enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN)
+            .defaultPropertyInclusion(
+                    JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS))
+            .build();
 
     /** It calls {@link #started} once its cell runs. */
     @FunctionalInterface
@@ -103,7 +111,7 @@ public final class ScenarioRunner {
         try {
             Files.writeString(
                     directory.resolve("timeline.jsonl"),
-                    StatusJson.write(entry) + "\n",
+                    JSON.writeValueAsString(entry) + "\n",
                     StandardOpenOption.CREATE,
                     StandardOpenOption.APPEND);
         } catch (IOException e) {
@@ -132,11 +140,11 @@ public final class ScenarioRunner {
     }
 
     /** Judges the comparison of the venue's ledger with the members' logs. */
-    public void audit(CellReport report) {
-        count("venueOrders", report.audit().venueOrders());
-        progress.accept(report.summary());
-        if (!report.isGood()) {
-            violation("the audit has findings: " + report.summary());
+    public void audit(int venueOrders, boolean isGood, String summary) {
+        count("venueOrders", venueOrders);
+        progress.accept(summary);
+        if (!isGood) {
+            violation("the audit has findings: " + summary);
         }
     }
 
