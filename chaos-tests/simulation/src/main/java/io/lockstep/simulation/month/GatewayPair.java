@@ -54,11 +54,6 @@ public final class GatewayPair {
         return running != null && running.account.isTrading();
     }
 
-    /** Whether a gateway runs, but cannot trade. */
-    public boolean isOffline() {
-        return running != null && !isTrading();
-    }
-
     public void sendRequests() {
         if (running != null) {
             running.sendRequests();

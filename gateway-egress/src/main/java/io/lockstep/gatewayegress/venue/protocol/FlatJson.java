@@ -175,10 +175,6 @@ public final class FlatJson {
         return Math.max(0, layout.size(path));
     }
 
-    public boolean isEmptyArray(String path) {
-        return EMPTY_ARRAY.equals(find(path));
-    }
-
     /** @return null where there is none */
     @Nullable
     public String find(String path) {

@@ -55,7 +55,7 @@ final class FlatJsonTest {
 
         assertThat(json.paths()).containsExactlyInAnyOrder("n", "d", "e", "t", "s");
         assertThat(json.number("n")).isEqualTo(-12);
-        assertThat(json.isEmptyArray("e")).isTrue();
+        assertThat(json.find("e")).isEqualTo("[]");
         assertThat(json.flag("t")).isTrue();
         assertThat(json.text("s")).isEqualTo("a\nb");
         assertThatIOException().isThrownBy(() -> json.number("d")).withMessage("d is not an integer: 1.50");
