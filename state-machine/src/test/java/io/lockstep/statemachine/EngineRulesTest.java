@@ -149,11 +149,12 @@ final class EngineRulesTest {
                 "ExitRules.endTrades",
                 "ExitRules.separateMoney",
                 "ShardOwners.completeExits",
+                "ShardOwners.mayIncludeLateOwner",
                 "ShardOwners.countWaitingEntries");
 
         assertThat(CLASSES.stream().flatMap(type -> type.getMethodCallsFromSelf().stream()))
                 .filteredOn(call -> checks.contains(call.getTargetOwner().getSimpleName() + "." + call.getName()))
-                .hasSize(23);
+                .hasSize(24);
     }
 
     @Test

@@ -390,7 +390,11 @@ public enum Behaviour {
     FUNDING_FORECASTS(
             11,
             "spot-perp and perp-perp have the parameter forecastNs. If it is set, they forecast funding from its average, and close only if the expected loss exceeds the fees of a round trip.",
-            "They expected one payment's rate to last, and paid more in fees than they earned.");
+            "They expected one payment's rate to last, and paid more in fees than they earned."),
+    LATE_OWNERS(
+            11,
+            "A recovered backstop also protects the unowned position if its strategy holds too little.",
+            "The backstop was cancelled if its strategy was defined after the recovered fills.");
 
     private final int level;
     private final String what;

@@ -196,11 +196,14 @@ final class BackstopEvents implements ExitPolicy.BackstopRules {
         final int ownerId = namedId == ExecutionReport.UNKNOWN_OWNER || namedId == Owner.ANY ? Owner.OPERATOR : namedId;
         // A backstop without a known owner belongs to the suspense account. If that is too small, every holder gets the
         // stop.
-        final boolean isHolder =
-                namedId == ownerId || Holdings.lots(shard, ownerId, report.side()) >= report.quantityLots();
+        final boolean holdsAll = Holdings.lots(shard, ownerId, report.side()) >= report.quantityLots();
+        final boolean isHolder = namedId == ownerId || holdsAll;
+        final boolean coversUnowned = !holdsAll && shard.owners().mayIncludeLateOwner();
         int holderId = ownerId;
         for (Owner owner = shard.owners().operator(); owner != null; owner = owner.next()) {
-            if (isHolder ? owner.id() == ownerId : Holdings.lots(shard, owner.id(), report.side()) > 0) {
+            final boolean mayShare = !isHolder || (coversUnowned && owner.id() == Owner.OPERATOR);
+            if ((isHolder && owner.id() == ownerId)
+                    || (mayShare && Holdings.lots(shard, owner.id(), report.side()) > 0)) {
                 holderId = Holdings.lots(shard, holderId, report.side()) > 0 ? holderId : owner.id();
                 restoreStop(shard, owner.id(), report);
             }

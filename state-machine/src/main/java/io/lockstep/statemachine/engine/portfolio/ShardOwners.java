@@ -42,6 +42,11 @@ public final class ShardOwners {
         return levels.has(Behaviour.COMPLETE_EXITS);
     }
 
+    /** Whether recovered fills of a strategy may be unowned, because they were booked before its definition. */
+    public boolean mayIncludeLateOwner() {
+        return unowned.exists() && levels.has(Behaviour.LATE_OWNERS);
+    }
+
     /** The strategies follow by {@link Owner#next}. */
     public Owner operator() {
         return operator;
