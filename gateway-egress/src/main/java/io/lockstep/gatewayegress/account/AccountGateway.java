@@ -263,7 +263,13 @@ public final class AccountGateway implements OutboxListener, VenueSession.Listen
         session.shards(List.of(shard));
         margins.onShard(shard);
         if (isNew) { // its fills must be in the log before its wallet is opened
-            takeover.add(shard);
+            // A first apply can define a shard after the takeover, and its orders may be the only sign of a lost log.
+            if (hasLease() && lostOrders.resumeChecking() && isTrading()) {
+                state = State.RECONCILING;
+                takeover.begin(nowNs, List.of(shard));
+            } else {
+                takeover.add(shard);
+            }
             holdingsCheck.restart(nowNs);
         }
     }
@@ -340,6 +346,7 @@ public final class AccountGateway implements OutboxListener, VenueSession.Listen
     }
 
     private void send(PlaceRequest request) {
+        lostOrders.onSend();
         sender.send(nowNs, request, shards.get(request.id().shardId()));
     }
 

@@ -23,6 +23,9 @@ final class LostOrders implements OrderHistory {
     private long unissuedId;
     private long reportedId;
 
+    /** Whether the log had no order when the lease began, and none was sent since. */
+    private boolean hasNoOrders;
+
     LostOrders(SentAttempts journal, ReportWriter reports) {
         this.journal = journal;
         this.reports = reports;
@@ -49,6 +52,17 @@ final class LostOrders implements OrderHistory {
         reportedId = Math.max(reportedId, unissuedId);
         unissuedId = 0;
         highestIssuedId = nextEpoch == epoch ? nextBound : NO_BOUND;
+        hasNoOrders = highestIssuedId == 0;
+    }
+
+    void onSend() {
+        hasNoOrders = false;
+    }
+
+    /** Resumes the check if the account cannot have an order of this log. Returns false otherwise. */
+    boolean resumeChecking() {
+        highestIssuedId = hasNoOrders ? 0 : highestIssuedId;
+        return hasNoOrders;
     }
 
     /** From now on the venue may have higher ids, which this gateway or a successor has sent. */

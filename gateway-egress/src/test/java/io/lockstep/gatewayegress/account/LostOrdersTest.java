@@ -7,8 +7,11 @@ import io.lockstep.codecs.log.LeaseRequestEncoder;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.SendJournal;
 import java.io.IOException;
+import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The venue or the send journal has order 40, which the log may not have. */
 final class LostOrdersTest extends AccountFixture {
@@ -54,6 +57,48 @@ final class LostOrdersTest extends AccountFixture {
         assertThat(executions).containsExactly("FILL of 40-2");
         assertThat(gateway.isTrading()).isTrue();
         assertThat(leaseRequest().unissuedOrderId()).isZero();
+    }
+
+    /** The account trades before the shard of order 40 is defined. */
+    private void leaseEmptyLog() {
+        gateway.history().onOrderIds(7, 0);
+        gateway.onGranted(nowNs);
+        gateway.onLease(7, List.of(shard(4, "ETH")), List.of());
+        gateway.onOutboxComplete();
+        run(2);
+        assertThat(gateway.isTrading()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldFindAnUnissuedOrderOnALateShardOfAnEmptyLog(boolean isOpen) {
+        if (isOpen) {
+            restingOrder();
+        } else {
+            trade(2, false);
+        }
+        leaseEmptyLog();
+        gateway.onShard(shard(3, "BTC"));
+        gateway.onPlace(nowNs, order(nowNs, nowNs + 60 * SECOND_NS));
+        run(15);
+        assertThat(leaseRequest().unissuedOrderId()).isEqualTo(40);
+        assertThat(asked).doesNotContain("order.place");
+        assertThat(executions).isEmpty();
+    }
+
+    @Test
+    void shouldTradeALateShardOfAnEmptyLogAndNotPauseForAnother() {
+        leaseEmptyLog();
+        gateway.onShard(shard(3, "BTC"));
+        gateway.onPlace(nowNs, order(nowNs, nowNs + 60 * SECOND_NS));
+        run(2);
+        assertThat(asked).containsOnlyOnce("order.place");
+
+        trade(2, true);
+        gateway.onShard(shard(5, "XRP"));
+        assertThat(gateway.isTrading()).isTrue();
+        run(15);
+        assertThat(gateway.history().isUnreported()).isFalse();
     }
 
     @Test
