@@ -338,7 +338,9 @@ public final class CellApply {
 
     private void applyShardsAndLimits() throws IOException {
         final LimitRequests requests = new LimitRequests(commands);
-        setCellLimits(RiskLimit::isPermission, requests); // they need approval once the cell has a shard
+        // Permissions need approval once the cell has a shard. A shard's recovered backstop needs its distance.
+        final Predicate<RiskLimit> isFirst = limit -> limit.isPermission() || limit == RiskLimit.BACKSTOP_PPM;
+        setCellLimits(isFirst, requests);
 
         for (CellConfig.Shard shard : known()) {
             final String id = Integer.toString(shard.id());
@@ -360,7 +362,7 @@ public final class CellApply {
                 setLimits("leverage of shard " + id, leverage, requests);
             }
         }
-        setCellLimits(limit -> !limit.isPermission(), requests);
+        setCellLimits(isFirst.negate(), requests);
         requests.requireNone();
     }
 
