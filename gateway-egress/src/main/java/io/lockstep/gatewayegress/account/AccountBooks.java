@@ -1,5 +1,6 @@
 package io.lockstep.gatewayegress.account;
 
+import io.lockstep.codecs.log.Side;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.TradePayment;
@@ -51,6 +52,23 @@ final class AccountBooks implements HoldingsCheck.Books {
         this.trades = trades;
         this.session = session;
         bookings = new BookingReader(this::query, booked::book);
+        trades.setDeposits(this::reportDeposits);
+    }
+
+    /** Without a mark, the engine does not know the wallet yet, so no sale takes a position's coins. */
+    private boolean reportDeposits(long nowNs, VenueShard shard, VenueTrade trade, Runnable retry) {
+        if (mark == null || !shard.isSpot() || trade.side() != Side.SELL) {
+            return true;
+        }
+        missed().ifPresent(MissedTransfers::endPause);
+        return bookings.handOnOldest(
+                nowNs, each -> each.venueTimeNs() <= trade.venueTimeNs() && !withdrawsCoins(each), retry);
+    }
+
+    /** Such a booking must not precede the purchase of its coins, which may not be read yet. */
+    private boolean withdrawsCoins(VenueBooking booking) {
+        return booking.amountUnits() < 0
+                && shards.stream().anyMatch(shard -> shard.baseAsset().equals(booking.asset()));
     }
 
     private void query(long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {

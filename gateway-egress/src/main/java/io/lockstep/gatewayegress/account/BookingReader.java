@@ -3,10 +3,13 @@ package io.lockstep.gatewayegress.account;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBooking;
 import io.lockstep.gatewayegress.venue.VenueTransfer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Reads what the venue booked on the account beside trades, and hands on what is new.
@@ -40,11 +43,19 @@ final class BookingReader {
     private final Consumer<VenueBooking> sink;
     private final BookingIds known = new BookingIds();
 
+    /** Read, but not handed on yet. */
+    private final Queue<VenueBooking> unreported = new ArrayDeque<>();
+
+    private final List<Runnable> afterRead = new ArrayList<>();
+
     private int lease;
     private boolean isFirstOfLease;
     private boolean isAsking;
     private long fromNs;
     private long nextNs;
+
+    /** When the latest read that has ended began. */
+    private long lastReadNs;
 
     BookingReader(Source source, Consumer<VenueBooking> sink) {
         this.source = source;
@@ -57,6 +68,8 @@ final class BookingReader {
         isFirstOfLease = true;
         isAsking = false;
         known.clear();
+        unreported.clear();
+        lastReadNs = 0;
         fromNs = nowNs - LOOK_BACK_NS;
         nextNs = nowNs;
     }
@@ -86,6 +99,29 @@ final class BookingReader {
 
     /** Reads now, then calls one of the callbacks unless the lease changes. It fails while another read is in progress. */
     void read(long nowNs, Runnable then, Runnable failed) {
+        final Runnable handOnAll = () -> {
+            handOn(_ -> true);
+            then.run();
+        };
+        query(nowNs, handOnAll, failed);
+    }
+
+    /**
+     * Hands on the oldest bookings while they match, and leaves the others to the next read.
+     *
+     * @return false if the venue must be read first. The retry follows that read, even if it fails
+     */
+    boolean handOnOldest(long nowNs, Predicate<VenueBooking> matches, Runnable retry) {
+        if (lastReadNs >= nowNs) {
+            handOn(matches);
+            return true;
+        }
+        afterRead.add(retry);
+        query(nowNs, () -> onBooked(nowNs), () -> {});
+        return false;
+    }
+
+    private void query(long nowNs, Runnable then, Runnable failed) {
         if (isAsking) {
             failed.run();
             return;
@@ -96,25 +132,35 @@ final class BookingReader {
         source.bookings(nowNs, fromNs, answer -> {
             if (askedUnder == lease) {
                 isAsking = false;
+                lastReadNs = Math.max(lastReadNs, nowNs);
                 if (answer instanceof VenueAnswer.Ok<List<VenueBooking>>(var bookings)) {
                     nextNs = nowNs + READ_AGAIN_NS;
                     fromNs = Math.max(fromNs, nowNs - LATE_NS);
-                    handOn(bookings);
+                    addNew(bookings);
                     then.run();
                 } else {
                     failed.run();
                 }
             }
+            final List<Runnable> retries = List.copyOf(afterRead);
+            afterRead.clear();
+            retries.forEach(Runnable::run);
         });
     }
 
-    private void handOn(List<VenueBooking> bookings) {
+    private void handOn(Predicate<VenueBooking> matches) {
+        while (!unreported.isEmpty() && matches.test(unreported.element())) {
+            sink.accept(unreported.remove());
+        }
+    }
+
+    private void addNew(List<VenueBooking> bookings) {
         final List<VenueBooking> found = new ArrayList<>();
         for (final VenueBooking booking : bookings) {
             known.ifNew(booking).ifPresent(found::add);
         }
         final int from = isFirstOfLease ? Math.max(0, found.size() - FIRST) : 0;
         isFirstOfLease = false;
-        found.subList(from, found.size()).forEach(sink);
+        unreported.addAll(found.subList(from, found.size()));
     }
 }

@@ -89,6 +89,10 @@ final class MissedTransfers implements BookingReader.Source {
         gapEndNs = nowNs;
     }
 
+    void endPause() {
+        nextReadNs = 0;
+    }
+
     void onLeaseLost() {
         generation++;
         gapEndNs = 0;

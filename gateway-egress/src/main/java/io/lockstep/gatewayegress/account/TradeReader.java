@@ -33,6 +33,12 @@ final class TradeReader {
         void onTrade(AttemptId id, VenueTrade trade);
     }
 
+    /** A sale outside the cell would take a position's coins if it were booked before the deposit of its own. */
+    interface Deposits {
+        /** Reports those before a trade. Returns false if they must be read first, and then calls the retry. */
+        boolean reportBefore(long nowNs, VenueShard shard, VenueTrade trade, Runnable retry);
+    }
+
     /** A venue may not find an order yet that has traded already: it is none of ours where it does not for so long. */
     private static final long UNKNOWN_NS = TimeUnit.SECONDS.toNanos(5);
 
@@ -53,6 +59,7 @@ final class TradeReader {
 
     private final Map<OrderKey, Long> unknownSinceNs = new HashMap<>();
     private final OrderOwners owners;
+    private Deposits deposits = (_, _, _, _) -> true;
 
     /** The state of the stops that may have placed an order under another name. */
     private enum Stops {
@@ -97,6 +104,10 @@ final class TradeReader {
         this.sinceNs = sinceNs;
         this.session = session;
         this.sink = sink;
+    }
+
+    void setDeposits(Deposits newDeposits) {
+        deposits = newDeposits;
     }
 
     /** The shard's trades up to this one need not be read. */
@@ -388,14 +399,25 @@ final class TradeReader {
                         read.failed);
                 return;
             }
-            if (!isOfBefore(owner.id(), trade)) {
-                owners.learn(trade.venueOrderId(), new Owner(owner.id(), owner.origin(), true));
-                sink.onTrade(owner.id(), trade.madeBy(owner.origin()));
-                missed.onQueried(read.nowNs, owner.id(), trade.venueTimeNs());
+            if (!handOn(read, trade, owner, () -> report(read, page, next, known))) {
+                return;
             }
-            read.cursor.onReported(trade);
         }
         onPageReported(read, page);
+    }
+
+    /** Returns false if the trade must wait for the retry. */
+    private boolean handOn(Read read, VenueTrade trade, Owner owner, Runnable retry) {
+        if (!isOfBefore(owner.id(), trade)) {
+            if (owner.id().orderId() == 0 && !deposits.reportBefore(read.nowNs, read.shard, trade, retry)) {
+                return false;
+            }
+            owners.learn(trade.venueOrderId(), new Owner(owner.id(), owner.origin(), true));
+            sink.onTrade(owner.id(), trade.madeBy(owner.origin()));
+            missed.onQueried(read.nowNs, owner.id(), trade.venueTimeNs());
+        }
+        read.cursor.onReported(trade);
+        return true;
     }
 
     private void postpone(VenueShard shard, VenueTrade trade) {

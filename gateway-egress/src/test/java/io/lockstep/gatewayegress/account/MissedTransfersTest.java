@@ -53,6 +53,46 @@ final class MissedTransfersTest {
         }
     }
 
+    /** A number is a transfer of coins. The reports are in the expected order. */
+    @ParameterizedTest
+    @CsvSource({
+        "BINANCE_SPOT, 10 SELL 3, TRANSFER FILL TRANSFER",
+        "OKX_SPOT, 10 SELL 3, TRANSFER FILL TRANSFER",
+        "BYBIT_SPOT, 10 SELL 3, TRANSFER FILL TRANSFER",
+        "BINANCE_SPOT, 1 SELL 2 SELL, TRANSFER FILL TRANSFER FILL",
+        "OKX_SPOT, 10 -3 SELL BUY, TRANSFER FILL FILL TRANSFER",
+        "BYBIT_SPOT, 10 SELL BUY -10, TRANSFER FILL FILL TRANSFER"
+    })
+    void shouldBookADepositBeforeTheSaleOfItsCoins(Venue market, String steps, String reports) throws Exception {
+        try (PaperRig rig = new PaperRig(directory, market, 1)) {
+            rig.keepsBookmark = true;
+            rig.lease();
+            rig.place(0, 2 * COIN_LOTS, 0);
+            rig.run(12);
+            rig.lease(); // begins the pause between two reads of Binance's history
+            rig.gateway.onLeaseLost();
+            for (final String step : steps.split(" ", -1)) {
+                if (step.equals("BUY") || step.equals("SELL")) {
+                    rig.tradeOutside(0, step);
+                } else {
+                    rig.venue
+                            .accounts()
+                            .transfers()
+                            .transfer(PaperRig.KEY, Market.SPOT, "XAA", new BigDecimal(step), true);
+                }
+                rig.run(1);
+            }
+            rig.reports.clear();
+            rig.lease();
+            rig.run(30);
+
+            assertThat(rig.reports)
+                    .filteredOn(each -> each.equals("TRANSFER") || each.equals("FILL 0"))
+                    .map(each -> each.replace(" 0", ""))
+                    .containsExactly(reports.split(" ", -1));
+        }
+    }
+
     @Test
     void shouldBookATransferWhoseEventIsLostBeforeTheWalletIsCompared() throws IOException {
         try (PaperRig rig = new PaperRig(directory, Venue.BINANCE_SPOT, 1)) {

@@ -283,9 +283,13 @@ final class PaperRig implements AutoCloseable {
 
     /** The account's holder buys one coin at market, in the exchange's app. */
     void buyOutside(int instrumentId) throws Refusal {
+        tradeOutside(instrumentId, "BUY");
+    }
+
+    void tradeOutside(int instrumentId, String side) throws Refusal {
         final Parameters order = new Parameters();
         order.put("symbol", shards.get(instrumentId).baseAsset() + "USDT");
-        order.put("side", "BUY");
+        order.put("side", side);
         order.put("type", "MARKET");
         order.put("quantity", "1");
         order.put("timestamp", Long.toString(venue.time().epochMs()));
