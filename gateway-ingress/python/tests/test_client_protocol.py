@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import base64
 import hashlib
+import http.client
 import inspect
 import json
 import random
@@ -12,12 +13,14 @@ from contextlib import suppress
 from datetime import datetime
 from decimal import Decimal
 from pathlib import Path
+from socket import create_server
 from typing import Any
 
 import numpy as np
 import pytest
 
 from lockstep import Client
+from lockstep.client import EdgeUnreachableError
 from lockstep.client.address import Address
 from lockstep.client.transport import Request
 from lockstep.client.values import Schemas, encode_fields
@@ -66,6 +69,23 @@ def test_mistakes_are_refused_before_anything_is_sent() -> None:
         Recorder(key="k").halt(shard=None)
     with pytest.raises(ValueError, match="event channels"):
         Recorder(key="k").stream("quotes", after={"quotes": "1.0"})
+
+
+def test_only_the_description_gets_a_longer_timeout(monkeypatch: pytest.MonkeyPatch) -> None:
+    limits = []
+
+    def respond(connection: http.client.HTTPConnection) -> None:
+        limits.append(connection.sock.gettimeout())
+        raise TimeoutError
+
+    monkeypatch.setattr(http.client.HTTPConnection, "getresponse", respond)
+    with create_server(("127.0.0.1", 0)) as edge:
+        client = Client(f"http://127.0.0.1:{edge.getsockname()[1]}", "k")
+        for schemas in (None, Schemas(OPENAPI)):
+            client._transport._schemas = schemas
+            with pytest.raises(EdgeUnreachableError):
+                client.summary()
+    assert limits == [120, 30]
 
 
 def opened() -> WebSocket:

@@ -18,6 +18,8 @@ from lockstep.client.values import Schemas, encode_fields
 
 _RETRY_SECONDS = 0.25
 _MAX_PAGE = 1000
+# The edge generates its description for the first request, which takes far longer than any other read.
+_DESCRIPTION_TIMEOUTS = 4
 
 
 @dataclass(frozen=True)
@@ -51,7 +53,7 @@ class Transport:
     def schemas(self) -> Schemas:
         """Fetched on first use."""
         if self._schemas is None:
-            document = self._exchange("GET", "/v1", None, {})[1]
+            document = self._exchange("GET", "/v1", None, {}, timeouts=_DESCRIPTION_TIMEOUTS)[1]
             if not isinstance(document, dict) or "components" not in document:
                 raise ClientError(f"{self.address.authority} is not an edge of this version: check the URL")
             self._schemas = Schemas(document)
@@ -116,12 +118,15 @@ class Transport:
                 raise OutcomeUnknownError(f"{method} {target}", key, doubt)
             time.sleep(_RETRY_SECONDS)
 
-    def _exchange(self, method: str, target: str, body: bytes | None, headers: dict[str, str]) -> tuple[int, Any]:
+    def _exchange(
+        self, method: str, target: str, body: bytes | None, headers: dict[str, str], *, timeouts: int = 1
+    ) -> tuple[int, Any]:
         address = self.address
         connection = http.client.HTTPConnection(address.host, address.port)
         with closing(connection):
             try:
                 connection.sock = address.connect(self._timeout)
+                connection.sock.settimeout(timeouts * self._timeout)
             except OSError as error:
                 raise address.unreachable(error) from error
             try:
