@@ -18,6 +18,7 @@ import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.log.UsersCopy;
 import io.lockstep.process.status.StatusJson;
 import io.lockstep.services.Await;
+import io.lockstep.statemachine.engine.protection.StopState;
 import io.lockstep.statemachine.headline.TradingStatus;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -163,9 +164,45 @@ final class LostMachinesTest {
                 INTERVAL,
                 () -> !machines.lockstep(3, "command show").contains("NOT YET"));
         assertThat(machines.lockstep(3, "command show")).contains("HALTED, cause LOG_LOSS");
+        assignRecoveredPositions(3);
         machines.lockstep(3, "resume --yes");
         awaitTrading(3);
         assertCredentialsWork(3);
+    }
+
+    /** The log may have lost that the bot's pair list added a shard. The cell rejects an assignment until that list has recovered the shard. */
+    private void assignRecoveredPositions(int machine) throws Exception {
+        Await.until("the bot to own its positions at the venue", INTERVAL, () -> {
+            final List<TradingStatus.Position> positions = positions(machine);
+            final List<String> unownedShards = positions.stream()
+                    .filter(each -> each.stopState() == StopState.UNOWNED)
+                    .map(TradingStatus.Position::shard)
+                    .distinct()
+                    .toList();
+            for (final String shard : unownedShards) {
+                System.out.println(
+                        machines.attempt(machine, "command assign --shard " + shard + " --to " + ReferenceCell.BOT)
+                                .output());
+            }
+            final List<OwnerLedger.Key> listed = positions.stream()
+                    .map(each -> new OwnerLedger.Key(each.owner(), each.shard()))
+                    .toList();
+            return unownedShards.isEmpty()
+                    && ledger().trades().keySet().stream()
+                            .filter(key -> key.owner().equals(ReferenceCell.BOT))
+                            .allMatch(listed::contains);
+        });
+    }
+
+    /** Positions change faster than the command status starts, so this asks a member. */
+    private List<TradingStatus.Position> positions(int machine) throws IOException {
+        final DeployedProcess member = Deployment.load(machines.folder(machine).resolve("lockstep.conf"))
+                .all(ProcessKind.MEMBER)
+                .getFirst();
+        final String json = machines.sh(machine, "curl -sf -m 10 " + member.status() + "/trading || true");
+        return StatusJson.read(json, TradingStatus.class)
+                .map(TradingStatus::positions)
+                .orElse(List.of());
     }
 
     private void awaitReady(int machine) throws Exception {
@@ -175,18 +212,10 @@ final class LostMachinesTest {
     }
 
     private void awaitTrading(int machine) throws Exception {
-        final DeployedProcess member = Deployment.load(machines.folder(machine).resolve("lockstep.conf"))
-                .all(ProcessKind.MEMBER)
-                .getFirst();
         awaitEntries(List.of(ReferenceCell.BOT, ReferenceCell.PORTFOLIO, ReferenceCell.MAKER, ReferenceCell.HEDGED));
         Await.until("each position's stop and backstop, and a balanced hedge", INTERVAL, () -> {
-            // Positions change faster than the command status starts.
-            final String json = machines.sh(machine, "curl -sf -m 10 " + member.status() + "/trading || true");
-            final List<String> findings = new ArrayList<>(TraderChecks.unprotected(
-                    ledger(),
-                    StatusJson.read(json, TradingStatus.class)
-                            .map(TradingStatus::positions)
-                            .orElse(List.of())));
+            final List<TradingStatus.Position> positions = positions(machine);
+            final List<String> findings = new ArrayList<>(TraderChecks.unprotected(ledger(), positions));
             findings.addAll(new HedgeLedger(venueLines()).findings());
             System.out.println("findings on machine " + machine + ": " + findings);
             return findings.isEmpty();
