@@ -6,11 +6,17 @@ import io.lockstep.gatewayingress.feed.FeedFactory;
 import io.lockstep.gatewayingress.feed.LiveFeeds;
 import io.lockstep.gatewayingress.feed.SyntheticSource;
 import io.lockstep.process.ProcessClock;
+import io.lockstep.process.net.Download;
 import io.lockstep.process.wake.Bell;
 import io.lockstep.venue.exchange.common.Refusal;
 import io.lockstep.venue.exchange.common.VenueError;
 import io.lockstep.venue.server.MarketRouter;
 import io.lockstep.venue.server.VenueHandlers;
+import io.netty.channel.Channel;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,17 +37,22 @@ final class Markets implements MarketRouter, AutoCloseable {
     private static final int UNAVAILABLE = 503;
 
     private final Path dataDir;
+    private final boolean isDeployed;
     private final LongSupplier epochNs;
     private final Bell bell;
     private final SyntheticSource.Exchanges synthetic;
     private final Map<String, FrontEnd> frontEnds = new HashMap<>();
     private final List<MarketSlot> slots = new CopyOnWriteArrayList<>();
 
+    /** The connections that have used a stand-in, by the exchange of their protocol. */
+    private final Map<String, ChannelGroup> standInClients = new HashMap<>();
+
     /** Waits for a single market's source, but for no live source of an entry in {@code exchanges}. */
     Markets(VenueConfig config, LongSupplier epochNs, Bell bell) throws IOException {
         this.epochNs = epochNs;
         this.bell = bell;
         dataDir = config.dataDir();
+        isDeployed = config.isDeployed();
         synthetic = SyntheticSource.load().exchanges(config.seed());
         VenueRegistry.EXCHANGES.forEach(
                 exchange -> exchange.find(FrontEnd.class).ifPresent(found -> frontEnds.put(exchange.name(), found)));
@@ -92,7 +103,7 @@ final class Markets implements MarketRouter, AutoCloseable {
         return exchange.equals(first) ? dataDir : dataDir.resolve(exchange);
     }
 
-    private MarketSlot add(String exchange, VenueConfig config, String first) {
+    private synchronized MarketSlot add(String exchange, VenueConfig config, String first) {
         final List<String> names = VenueRegistry.names();
         final int number = Math.floorMod(names.indexOf(exchange) - names.indexOf(first), names.size());
         final OpenMarket.FrameOpener frames = played -> SyntheticSource.is(played.source())
@@ -106,6 +117,7 @@ final class Markets implements MarketRouter, AutoCloseable {
                 directory,
                 current -> new OpenMarket(exchange, current, directory, frames, epochNs, bell));
         slots.add(slot);
+        Optional.ofNullable(standInClients.remove(exchange)).ifPresent(ChannelGroup::close);
         return slot;
     }
 
@@ -134,15 +146,15 @@ final class Markets implements MarketRouter, AutoCloseable {
                         slots.stream().filter(slot -> slot.exchange().isEmpty()).findFirst());
     }
 
-    /** Another exchange's market never stands in: a feed would define the instruments with its rules. */
     @Override
-    public VenueHandlers route(String uri) throws Refusal {
+    public synchronized VenueHandlers route(HttpRequest request, Channel channel) throws Refusal {
         final String exchange = frontEnds.entrySet().stream()
-                .filter(each -> each.getValue().serves(uri))
+                .filter(each -> each.getValue().serves(request.uri()))
                 .map(Map.Entry::getKey)
                 .findFirst()
                 .orElse(VenueRegistry.DEFAULT.name());
         final MarketSlot slot = find(exchange)
+                .or(() -> standIn(exchange, request, channel))
                 .orElseThrow(() ->
                         unavailable("the paper venue has no market of " + exchange + ". Add it to venue.exchanges"));
         final OpenMarket market = slot.market();
@@ -150,6 +162,23 @@ final class Markets implements MarketRouter, AutoCloseable {
             throw unavailable(slot + " is not open: " + slot.problem());
         }
         return market.handlers();
+    }
+
+    /**
+     * A deployment's first market serves the protocols that have no market. It never serves them to Lockstep's own processes: a feed can
+     * learn of a new exchange before the paper venue does, and would define the instruments with the stand-in's rules.
+     */
+    private Optional<MarketSlot> standIn(String exchange, HttpRequest request, Channel channel) {
+        if (!isDeployed || Download.USER_AGENT.equals(request.headers().get(HttpHeaderNames.USER_AGENT))) {
+            return Optional.empty();
+        }
+        standInClients
+                .computeIfAbsent(exchange, _ -> new DefaultChannelGroup(channel.eventLoop()))
+                .add(channel);
+        return slots.stream()
+                .filter(slot -> slot.directory().equals(dataDir))
+                .findFirst()
+                .or(() -> slots.stream().findFirst());
     }
 
     private static Refusal unavailable(String reason) {

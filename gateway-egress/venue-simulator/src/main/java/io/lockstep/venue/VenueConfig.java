@@ -43,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param checksFunds whether spot orders must be covered by the balance
  * @param balances what every account begins with, by asset, in 10^-8 of it
  * @param exchanges the settings of each exchange's market, by its name; empty if one market serves all protocols
+ * @param isDeployed whether the settings are those of a deployment file
  */
 public record VenueConfig(
         String host,
@@ -65,7 +66,8 @@ public record VenueConfig(
         String httpHost,
         int httpPort,
         Map<String, VenueConfig> exchanges,
-        String firstExchange) {
+        String firstExchange,
+        boolean isDeployed) {
     private static final List<String> PROCESS_SETTINGS =
             List.of("host", "port", "http-host", "http-port", "data-dir", "exchanges", "first-exchange");
     private static final int MONEY_EXPONENT = -8;
@@ -88,7 +90,8 @@ public record VenueConfig(
                 exchanges,
                 first.isEmpty()
                         ? exchanges.keySet().stream().findFirst().orElse("")
-                        : requireExchange("first-exchange", first));
+                        : requireExchange("first-exchange", first),
+                SettingsFile.ifDeployment(file) != null);
     }
 
     private static String requireExchange(String setting, String name) {
@@ -108,7 +111,7 @@ public record VenueConfig(
                 }
             }
             ConfigFiles.requireKnownSettings("venue", new SettingsFile(entry.atKey("venue"), List.of()));
-            return of(entry.withFallback(common), Map.of(), "");
+            return of(entry.withFallback(common), Map.of(), "", false);
         } catch (IllegalArgumentException | ConfigException e) {
             throw new IllegalArgumentException("exchanges." + name + ": " + e.getMessage(), e);
         }
@@ -119,7 +122,8 @@ public record VenueConfig(
         return exchanges.isEmpty() ? Map.of("", this) : exchanges;
     }
 
-    private static VenueConfig of(Config config, Map<String, VenueConfig> exchanges, String firstExchange) {
+    private static VenueConfig of(
+            Config config, Map<String, VenueConfig> exchanges, String firstExchange, boolean isDeployed) {
         return new VenueConfig(
                 config.getString("host"),
                 config.getInt("port"),
@@ -150,7 +154,8 @@ public record VenueConfig(
                 config.getString("http-host"),
                 config.getInt("http-port"),
                 exchanges,
-                firstExchange);
+                firstExchange,
+                isDeployed);
     }
 
     /** The instruments of a live source for the names in the setting {@code symbols}. */

@@ -3,6 +3,15 @@ package io.lockstep.venue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lockstep.process.net.Download;
+import io.lockstep.process.net.Failure;
+import io.lockstep.process.net.Mailbox;
+import io.lockstep.process.net.RestLink;
+import io.lockstep.process.net.Route;
+import io.lockstep.process.net.WebSocketLink;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -10,14 +19,20 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.WebSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.agrona.concurrent.IdleStrategy;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,9 +49,11 @@ final class SeveralExchangesTest {
     @TempDir
     private Path directory;
 
+    private @Nullable Path deployment;
+
     private VenueConfig config(String... settings) {
         return VenueConfig.load(
-                null,
+                deployment,
                 Stream.concat(
                                 Stream.of(
                                         "port=0",
@@ -67,6 +84,12 @@ final class SeveralExchangesTest {
 
         String get(String path) throws Exception {
             return send("GET", process.port(), path);
+        }
+
+        WebSocket connect(String path) throws Exception {
+            return http.newWebSocketBuilder()
+                    .buildAsync(URI.create("ws://127.0.0.1:" + process.port() + path), new WebSocket.Listener() {})
+                    .get(30, TimeUnit.SECONDS);
         }
 
         void openAccounts() throws Exception {
@@ -158,6 +181,88 @@ final class SeveralExchangesTest {
 
             assertThat(venue.process.markets().slots().getFirst().market()).isSameAs(first);
             assertThat(venue.get("/fapi/v1/exchangeInfo")).doesNotContain("SOL");
+        }
+    }
+
+    /** Writes a deployment file with BTCUSDT at each of these markets. */
+    private void deploy(String... venues) throws IOException {
+        final StringBuilder text = new StringBuilder("""
+            deployment { members = ["127.0.0.1:20000"], paper-venue = "127.0.0.1:20100", cell-identity = "0000000000000001" }
+            cell { instruments = [], shards = [], strategies = [] }
+            """);
+        for (int id = 0; id < venues.length; id++) {
+            text.append("cell.instruments += { id = " + id + ", venue = " + venues[id] + ", symbol = BTCUSDT }\n");
+        }
+        deployment = Files.writeString(directory.resolve("lockstep.conf"), text);
+    }
+
+    @Test
+    void shouldServeAllProtocolsOfADeploymentUntilTheirExchangeIsAdded() throws Exception {
+        deploy("BINANCE_USDM");
+        try (Running venue = new Running()) {
+            // These come first, because the client would reuse the connection of an earlier request.
+            final WebSocket okx = venue.connect("/ws/v5/public");
+            final WebSocket bybit = venue.connect("/v5/public/linear");
+            venue.await(BYBIT, "BTCUSDT");
+            assertThat(venue.get(OKX)).contains("BTC-USDT-SWAP");
+            venue.openAccounts();
+            assertThat(venue.admin("POST", "/admin/deposit?amount=5&asset=USDT"))
+                    .contains("1000005");
+            final String wallet = "/v5/account/wallet-balance?accountType=UNIFIED";
+            assertThat(venue.get(wallet)).contains("1000005");
+
+            deploy("BINANCE_USDM", "BYBIT_LINEAR");
+            venue.process.markets().update(config());
+
+            until("the stand-in has disconnected Bybit's client", bybit::isInputClosed);
+            venue.await(BYBIT, "BTCUSDT");
+            assertThat(venue.get(wallet)).contains("1000000").doesNotContain("1000005");
+            assertThat(okx.isInputClosed()).isFalse();
+        }
+    }
+
+    @Test
+    void shouldGiveNoStandInToAFeedOrAGateway() throws Exception {
+        deploy("BINANCE_USDM");
+        final EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+        final Mailbox mailbox = new Mailbox(16);
+        final List<Integer> statuses = new CopyOnWriteArrayList<>();
+        try (Running venue = new Running()) {
+            final String address = "://127.0.0.1:" + venue.process.port();
+            Download.start(
+                    group,
+                    Route.direct(),
+                    URI.create("http" + address + OKX),
+                    Map.of(),
+                    answer -> statuses.add(answer.failure().status()));
+            try (RestLink rest = new RestLink(URI.create("http" + address), Route.direct(), mailbox, group);
+                    WebSocketLink _ = new WebSocketLink(
+                            group,
+                            URI.create("ws" + address + "/ws/v5/private"),
+                            mailbox,
+                            new WebSocketLink.Listener() {
+                                @Override
+                                public void onOpened() {
+                                    statuses.add(101);
+                                }
+
+                                @Override
+                                public void onFailed(Failure failure) {
+                                    statuses.add(failure.status());
+                                }
+
+                                @Override
+                                public void onText(byte[] text) {}
+
+                                @Override
+                                public void onClosed() {}
+                            })) {
+                rest.get(BYBIT, Map.of(), (status, _, _) -> statuses.add(status));
+                until("three responses", () -> mailbox.drain(16) == 0 && statuses.size() >= 3);
+            }
+            assertThat(statuses).containsOnly(503);
+        } finally {
+            group.shutdownGracefully(0, 0, TimeUnit.SECONDS).await(30, TimeUnit.SECONDS);
         }
     }
 

@@ -38,7 +38,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
             return;
         }
         try {
-            handle(router.route(request.uri()), context, request);
+            handle(router.route(request, context.channel()), context, request);
         } catch (Refusal refusal) {
             refuse(refusal.error());
         }

@@ -80,7 +80,7 @@ public final class VenueHandlers {
     /** From here on what comes over a connection is answered there. */
     public void serve(Channel channel) {
         track(channel);
-        serve(channel, _ -> this);
+        serve(channel, (_, _) -> this);
     }
 
     static void serve(Channel channel, MarketRouter router) {

@@ -24,6 +24,9 @@ import java.util.function.Consumer;
 
 /** Asks a venue for something public, once, over a connection of its own. For what is not asked often. */
 public final class Download {
+    /** Sent with every request to a venue. The paper venue recognises feeds and gateways by it. */
+    public static final String USER_AGENT = "lockstep";
+
     /** The largest list of instruments has some ten million bytes. */
     private static final int MAX_BYTES = 64 * 1024 * 1024;
 
@@ -111,7 +114,7 @@ public final class Download {
                 new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, uri.getRawPath() + query);
         request.headers()
                 .set(HttpHeaderNames.HOST, uri.getPort() < 0 ? uri.getHost() : uri.getHost() + ":" + uri.getPort())
-                .set(HttpHeaderNames.USER_AGENT, "lockstep")
+                .set(HttpHeaderNames.USER_AGENT, USER_AGENT)
                 .set(HttpHeaderNames.ACCEPT_ENCODING, HttpHeaderValues.GZIP)
                 .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
         headers.forEach(request.headers()::set);

@@ -160,7 +160,7 @@ public final class RestLink implements AutoCloseable {
                     .set(
                             HttpHeaderNames.HOST,
                             base.getPort() < 0 ? base.getHost() : base.getHost() + ":" + base.getPort())
-                    .set(HttpHeaderNames.USER_AGENT, "lockstep");
+                    .set(HttpHeaderNames.USER_AGENT, Download.USER_AGENT);
             if (next.method.equals(HttpMethod.POST)) {
                 HttpUtil.setContentLength(
                         message, message.content().writeCharSequence(next.body, StandardCharsets.UTF_8));

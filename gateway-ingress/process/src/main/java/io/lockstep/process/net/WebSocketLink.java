@@ -12,6 +12,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpClientCodec;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
@@ -92,7 +93,7 @@ public final class WebSocketLink implements AutoCloseable {
         return WebSocketClientProtocolConfig.newBuilder()
                 .webSocketUri(uri)
                 .version(WebSocketVersion.V13)
-                .customHeaders(new DefaultHttpHeaders())
+                .customHeaders(new DefaultHttpHeaders().set(HttpHeaderNames.USER_AGENT, Download.USER_AGENT))
                 .maxFramePayloadLength(MAX_FRAME)
                 .handshakeTimeoutMillis(Route.CONNECT_MILLIS)
                 .build();
