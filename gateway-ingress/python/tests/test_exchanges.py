@@ -246,6 +246,40 @@ def test_a_running_bot_gains_exchanges(machine: Machine) -> None:
     assert "other settings" not in machine.run("doctor")
 
 
+def test_a_running_bot_keeps_its_exchange_when_another_is_added(machine: Machine) -> None:
+    bot, settings = Path("hold.py"), Path("lockstep.conf")
+    code = BOT.replace("500", "1")
+    bot.write_text(code.format(symbols=["BTCUSDT"]))
+    machine.init("--bot=hold.py --synthetic --exchange=okx --param=capital=5000")
+    up = machine.start("up", "up.log")
+    await_position("data/paper/venue")
+
+    Path("other.py").write_text(code.format(symbols=["binance:BTC/USDT", "binance:ETH/USDT"]).replace("0.2", "0"))
+    with settings.open("a") as file:
+        file.write('trading.exchange = "binance,okx"\ntrading.strategies.other { bot = other.py }\n')
+        file.write("trading.strategies.other.parameters.capital = 1000\n")
+    machine.run("apply --yes")
+
+    bot.write_text(code.format(symbols=["BTCUSDT", "ETHUSDT"]))
+    machine.run("apply --yes")
+    wait_for(lambda: Ledger("data/paper/venue").by_symbol["ETHUSDT"] > 0, TIMEOUT_SECONDS, 1)
+
+    for pid in (up.pid, *descendants(up.pid)):
+        with suppress(ProcessLookupError):
+            os.kill(pid, signal.SIGKILL)
+    up.wait(TIMEOUT_SECONDS)
+    machine.start("up", "up.log")
+    machine.run("status --wait=8m")
+    bot.write_text(code.format(symbols=["BTCUSDT", "ETHUSDT"]).replace("0.2", "0.4"))
+    machine.run("apply --yes")
+    wait_for(lambda: Ledger("data/paper/venue").cash < WALLET - 3500, TIMEOUT_SECONDS, 1)
+    assert not Ledger("data/paper/venue/binance").by_symbol
+
+    with settings.open("a") as file:
+        file.write("trading.strategies.new { bot = hold.py, parameters.capital = 1000 }\n")
+    assert "new: BTCUSDT is ambiguous" in machine.run("apply --yes", exit_code=1)
+
+
 def test_the_funding_arbitrage_page(machine: Machine) -> None:
     page = steps(ROOT / "ops/docs/start/funding-arbitrage.md")
     download, backtest, init, up, status, close = (each.command.removeprefix("lockstep ") for each in page)

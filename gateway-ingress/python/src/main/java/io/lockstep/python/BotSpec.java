@@ -175,10 +175,13 @@ public record BotSpec(
         return select(candidates, nameOf, List.of());
     }
 
-    /** @param traded the bot's present instruments, which a symbol keeps if the cell has gained an exchange that fits it too */
+    /** @param traded the bot's present instruments, whose exchange a symbol keeps if the cell has gained another that fits it too */
     public <T> List<T> select(List<T> candidates, Function<T, InstrumentName> nameOf, List<T> traded)
             throws BotException {
-        final List<InstrumentName> own = traded.stream().map(nameOf).toList();
+        final List<InstrumentName> own = traded.stream()
+                .map(nameOf)
+                .filter(each -> !isNamedExactly(each))
+                .toList();
         final List<InstrumentName> names = candidates.stream().map(nameOf).toList();
         final List<T> selected = new ArrayList<>();
         for (final String symbol : symbols) {
@@ -191,14 +194,24 @@ public record BotSpec(
             }
             selected.add(found);
         }
-        return symbols.isEmpty() ? preferring(candidates, each -> isAtOwnExchange(nameOf.apply(each))) : selected;
+        if (symbols.isEmpty()) {
+            return preferring(candidates, each -> isAtOwnExchange(nameOf.apply(each)));
+        }
+        // The bot's code looks its symbols up among the selected instruments, so they must be unambiguous there.
+        return traded.isEmpty() ? selected : select(selected, nameOf);
     }
 
     private InstrumentName resolve(String symbol, List<InstrumentName> known, List<InstrumentName> own)
             throws BotException {
         final InstrumentName typed = InstrumentName.parseOrLiteral(symbol);
-        final List<InstrumentName> matching =
-                preferring(known.stream().filter(typed::matches).toList(), this::isAtOwnExchange);
+        // A symbol stays at the exchange where the bot trades it. A new symbol without a suffix joins the others.
+        final Set<String> kept = preferring(own, typed::matches).stream()
+                .filter(each -> typed.suffix().isEmpty() || typed.matches(each))
+                .map(InstrumentName::exchange)
+                .collect(Collectors.toSet());
+        final List<InstrumentName> matching = preferring(
+                preferring(known.stream().filter(typed::matches).toList(), this::isAtOwnExchange),
+                each -> kept.contains(each.exchange()));
         final List<InstrumentName> found = preferring(
                 typed.select(preferring(matching, each -> !each.isDerivative()), each -> each), own::contains);
         if (found.size() != 1) {
@@ -206,6 +219,14 @@ public record BotSpec(
                     + symbol + ": use one of " + text(found.isEmpty() ? known : found));
         }
         return found.getFirst();
+    }
+
+    /** Whether one of the symbols names this instrument by its exchange, or by its exchange's own suffix. */
+    private boolean isNamedExactly(InstrumentName instrument) {
+        return symbols.stream()
+                .map(InstrumentName::parseOrLiteral)
+                .anyMatch(typed -> typed.matches(instrument)
+                        && (!typed.exchange().isEmpty() || typed.suffix().equals(instrument.suffix())));
     }
 
     /** Freqtrade's ids may continue with a market, as in binanceusdm. */

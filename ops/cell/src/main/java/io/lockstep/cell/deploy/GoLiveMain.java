@@ -112,6 +112,9 @@ public final class GoLiveMain extends DeploymentCommand {
         final Prompt prompt = Prompt.standard(this::print);
         final DeploymentEdit edit = withSites(newCell(old), old);
         final DerivedCell cell = trading.exchange().isEmpty() ? null : new DerivedCell(trading);
+        if (cell != null) {
+            cell.requireUnambiguousBots(Map.of()); // the new log does not know where a bot has traded
+        }
         final String name = old.file().getFileName() + ".";
         try (Rollback rollback = new Rollback()) {
             final Path draft = writeDraft(old, edit, null, rollback);

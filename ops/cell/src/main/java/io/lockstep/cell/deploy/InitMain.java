@@ -27,6 +27,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
@@ -248,7 +249,7 @@ public final class InitMain implements Callable<Integer> {
         rollback.step(() -> DurableFiles.replace(derived, DerivedCell.EMPTY.getBytes(StandardCharsets.UTF_8)), derived);
         final Trading trading = Trading.load(file);
         final DerivedCell first = new DerivedCell(trading);
-        first.requireUnambiguousBots();
+        first.requireUnambiguousBots(Map.of());
         rollback.step(first::addPaperAccounts);
         rollback.step(first::write);
         out.println(trading.deployment().banner(Mode.PAPER) + ", with a wallet of "

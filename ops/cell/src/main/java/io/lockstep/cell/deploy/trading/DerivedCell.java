@@ -113,21 +113,26 @@ public final class DerivedCell {
         strategies = new DerivedStrategies(trading, ids, loggedStrategies, cell.getConfigList("strategies"));
     }
 
-    /** A bot finds its symbols among all shards of the cell, without the settings, so another exchange can change their meaning. */
-    public void requireUnambiguousBots() throws IOException {
+    /**
+     * A bot finds its symbols among all shards of the cell, without the settings, so another exchange can change their meaning.
+     *
+     * @param stored by a bot's name, the ids of the instruments that it has in the log. They keep it at its exchange
+     */
+    public void requireUnambiguousBots(Map<String, List<Integer>> stored) throws IOException {
         final List<CellConfig.Instrument> all = List.copyOf(instruments.values());
-        if (all.stream()
-                        .map(each -> VenueRegistry.exchange(each.venue()))
-                        .distinct()
-                        .count()
-                < 2) {
-            return;
-        }
         for (final ListedStrategy.Bot bot : trading.all(ListedStrategy.Bot.class)) {
-            final List<Pair> pairs = bot.pairs(trading.quote());
+            final List<CellConfig.Instrument> own = stored.getOrDefault(bot.name(), List.of()).stream()
+                    .flatMap(id -> Stream.ofNullable(instruments.get(id)))
+                    .toList();
+            // The exchange that Trading has assumed for an ambiguous symbol counts only if the bot trades there.
+            final ListedStrategy listed = exchangesOf(own).containsAll(bot.exchanges())
+                    ? bot
+                    : bot.at(Trading.exchangesOf(bot.name(), trading.settings()).names());
+            final List<Pair> pairs = listed.pairs(trading.quote());
             final BotSpec spec = bot.code().spec();
             if (bot.pairList() == null
-                    && !spec.select(all, each -> InstrumentName.of(each.venue(), each.symbol())).stream()
+                    && exchangesOf(all).size() > 1
+                    && !spec.select(all, each -> InstrumentName.of(each.venue(), each.symbol()), own).stream()
                             .map(CellConfig.Instrument::id)
                             .toList()
                             .equals(pairs.stream().map(ids::get).toList())) {
@@ -139,6 +144,12 @@ public final class DerivedCell {
                                         : "Write them as " + pairs));
             }
         }
+    }
+
+    private static Set<String> exchangesOf(List<CellConfig.Instrument> instruments) {
+        return instruments.stream()
+                .map(each -> VenueRegistry.exchange(each.venue()).name())
+                .collect(Collectors.toSet());
     }
 
     DerivedStrategies strategies() {

@@ -14,7 +14,6 @@ record ExchangeChecks(Trading trading, Directory directory) {
         final CellConfig cell = derived.cell();
         requireKeys(derived.missingAccounts(), cell);
         requireSameLegs(cell);
-        derived.requireUnambiguousBots();
     }
 
     /** A shard that already exists without an account gets a warning from {@link Coverage} instead. */

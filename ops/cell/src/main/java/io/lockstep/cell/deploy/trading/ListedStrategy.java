@@ -228,14 +228,29 @@ public sealed interface ListedStrategy permits ListedStrategy.Bot, ListedStrateg
         return pairs(quote);
     }
 
+    /** Whether a symbol fits several of its {@link #exchanges}. */
+    default boolean isAmbiguous(String quote) {
+        return exchanges().size() > 1
+                && symbols().stream().anyMatch(symbol -> choices(symbol, quote).size() > 1);
+    }
+
     private Pair resolve(String symbol, String quote) {
-        final List<Pair> choices = Pair.parse(symbol, quote).atEach(exchanges().isEmpty() ? List.of("") : exchanges());
+        final List<Pair> choices = choices(symbol, quote);
+        if (choices.size() > 1) {
+            throw new IllegalArgumentException(name() + ": " + symbol + " is ambiguous: use one of " + choices
+                    + ", or give the strategy one exchange");
+        }
+        return choices.getFirst();
+    }
+
+    private List<Pair> choices(String symbol, String quote) {
+        final List<Pair> all = Pair.parse(symbol, quote).atEach(exchanges().isEmpty() ? List.of("") : exchanges());
         final String suffix = InstrumentName.parse(symbol).suffix();
-        return choices.stream()
-                .filter(each -> choices.size() == 1
+        return all.stream()
+                .filter(each -> all.size() == 1
                         || VenueRegistry.market(each.venue()).suffix().equals(suffix))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(name() + ": " + symbol + " is ambiguous: use one of "
-                        + choices + ", or give the strategy one exchange"));
+                .map(List::of)
+                .orElse(all);
     }
 }

@@ -6,6 +6,8 @@ import io.lockstep.backtest.project.SyntheticWarmUp;
 import io.lockstep.backtest.run.Plan;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.command.CellValues;
 import io.lockstep.gatewayingress.command.Commands;
 import io.lockstep.gatewayingress.command.Coverage;
@@ -106,17 +108,37 @@ public record Trading(Deployment deployment, Config settings, List<ListedStrateg
         final List<ListedStrategy> strategies = new ArrayList<>();
         for (final String name : new TreeSet<>(settings.getObject("strategies").keySet())) {
             final Config entry = settings.getConfig(ConfigUtil.joinPath("strategies", name));
-            final ExchangeList exchanges = ExchangeList.in(entry.hasPath("exchange") ? entry : settings);
+            final ExchangeList exchanges = exchangesOf(name, settings);
             if (entry.hasPath("exchange")
                     && (exchanges.isEmpty() || !exchanges.names().equals(exchanges.sources()))) {
                 throw new IllegalArgumentException(
                         "trading.strategies." + name + ".exchange must name exchanges, but is \"" + exchanges
                                 + "\". An address belongs in trading.exchange");
             }
-            strategies.add(ListedStrategy.read(name, entry, deployment.file(), PrivateFiles.of(deployment))
-                    .at(exchanges.names()));
+            final ListedStrategy strategy = ListedStrategy.read(
+                            name, entry, deployment.file(), PrivateFiles.of(deployment))
+                    .at(exchanges.names());
+            strategies.add(
+                    strategy instanceof ListedStrategy.Bot && strategy.isAmbiguous(settings.getString("quote-asset"))
+                            ? atOldestExchange(strategy, file)
+                            : strategy);
         }
         return new Trading(deployment, settings, strategies);
+    }
+
+    static ExchangeList exchangesOf(String strategy, Config settings) {
+        final Config entry = settings.getConfig(ConfigUtil.joinPath("strategies", strategy));
+        return ExchangeList.in(entry.hasPath("exchange") ? entry : settings);
+    }
+
+    /** For a bot whose list of exchanges has grown. {@link DerivedCell#requireUnambiguousBots} rejects it unless the log agrees. */
+    private static ListedStrategy atOldestExchange(ListedStrategy bot, Path file) {
+        return CellConfig.instruments(file).stream()
+                .map(each -> VenueRegistry.exchange(each.venue()).name())
+                .filter(bot.exchanges()::contains)
+                .findFirst()
+                .map(oldest -> bot.at(List.of(oldest)))
+                .orElse(bot);
     }
 
     /** Empty if the section {@code cell} is the user's own. */
@@ -181,7 +203,9 @@ public record Trading(Deployment deployment, Config settings, List<ListedStrateg
     public void requireApplicable() throws IOException {
         if (!exchange().isEmpty()) {
             final DerivedCell derived = DerivedCell.afterLastApply(this);
-            derived.requireUnambiguousBots();
+            if (deployment.hosts().size() == 1 && Files.notExists(deployment.dataDir())) {
+                derived.requireUnambiguousBots(Map.of()); // once the cell has run, this check needs its log
+            }
             strategies.forEach(each -> ParameterChecks.require(each, quote()));
             CellValues.require(derived.cell(), deployment.file());
         }

@@ -5,6 +5,7 @@ import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.edge.desk.MemberPackages;
+import io.lockstep.gatewayingress.command.BotRegistry;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.command.Commands;
 import io.lockstep.gatewayingress.command.ListedStrategies;
@@ -16,6 +17,7 @@ import io.lockstep.process.log.MemberFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,6 +56,16 @@ final class TradingPlan implements ListedStrategies.Plan {
                                 .collect(
                                         Collectors.toMap(Directory.Strategy::name, Directory.Strategy::id, Math::min)));
         if (derived != null) {
+            final Map<String, List<Integer>> stored = new HashMap<>();
+            for (final ListedStrategy.Bot bot : trading.all(ListedStrategy.Bot.class)) {
+                stored.put(
+                        bot.name(),
+                        new BotRegistry(commands)
+                                .shardsOf(bot.name()).stream()
+                                        .map(Directory.Shard::instrumentId)
+                                        .toList());
+            }
+            derived.requireUnambiguousBots(stored);
             new ExchangeChecks(trading, directory).require(derived);
         }
         pairLists = new PairListChanges(trading, commands, derived == null ? List.of() : derived.pairLists());

@@ -283,8 +283,48 @@ final class TradingTest {
 
         append("trading.strategies.m { kind = momentum, stake = 500, pairs = [\"bybit:ETH/USDT\"] }");
         append("trading.strategies.buy-dips.parameters.capital = 500");
-        assertThatThrownBy(new DerivedCell(Trading.load(file()))::requireUnambiguousBots)
+        assertThatThrownBy(Trading.load(file())::requireApplicable)
                 .hasMessageContainingAll("ambiguous symbol ETHUSDT", "ETHUSDT.bybit");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            binance | bybit   | binance       | ambiguous symbol BTCUSDT
+            binance | okx     | okx,binance   | BTCUSDT is ambiguous
+            okx     | binance | okx           | would select another exchange
+            bybit   | binance | binance,bybit | BTCUSDT is ambiguous
+            """)
+    void shouldKeepOnlyAStoredBotAtItsExchange(String first, String added, String listed, String error)
+            throws IOException {
+        assumeTrue(Python.isAvailable(), "needs Python with NumPy");
+        final Path bot = Files.writeString(directory.resolve("hold.py"), """
+    from lockstep import Bot
+    class Hold(Bot):
+        symbols = ["BTCUSDT"]
+        timeframe = "5m"
+        def on_bar(self, bar): pass
+    """);
+        Cli.run(new InitMain(), directory.toString(), "--bot=" + bot, "--exchange=" + first)
+                .expect(0);
+        Files.createDirectories(Deployment.load(file()).dataDir());
+        append("trading.strategies.added { kind = momentum, stake = 500, pairs = [\"" + added + ":BTC/USDT\"] }");
+        append("trading.exchange = \"" + listed + '"');
+        new DerivedCell(Trading.load(file())).write();
+
+        final Trading trading = Trading.load(file());
+        final DerivedCell cell = DerivedCell.afterLastApply(trading);
+        trading.requireApplicable();
+        cell.requireUnambiguousBots(Map.of("hold", List.of(0)));
+        assertThat(trading.all(ListedStrategy.Bot.class).getFirst().pairs("USDT"))
+                .containsExactly(new Pair(first, "BTC", "USDT", false));
+
+        assertThatThrownBy(() -> cell.requireUnambiguousBots(Map.of())).hasMessageContaining(error);
+        assertThatThrownBy(() -> cell.requireUnambiguousBots(Map.of("hold", List.of(1))))
+                .as("the log has the bot at the other exchange")
+                .hasMessageContaining("hold: ");
+        assertThat(Cli.run(new GoLiveMain(), "--testnet", "--config", file().toString())
+                        .output())
+                .contains(error);
     }
 
     @Test
