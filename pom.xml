@@ -38,6 +38,7 @@
     <module>ops/cell</module>
     <module>chaos-tests</module>
     <module>chaos-tests/services</module>
+    <module>chaos-tests/testkit</module>
     <module>chaos-tests/simulation</module>
     <module>chaos-tests/benchmarks</module>
     <module>ops/compatibility</module>
@@ -161,6 +162,7 @@
       <dependency><groupId>io.lockstep</groupId><artifactId>offsite</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>connect</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>services</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lockstep</groupId><artifactId>testkit</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId><version>${agrona.version}</version></dependency>
       <dependency><groupId>io.aeron</groupId><artifactId>aeron-annotations</artifactId><version>${aeron.version}</version></dependency>

@@ -13,6 +13,7 @@
     <dependency><groupId>io.lockstep</groupId><artifactId>state-machine</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>strategies</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>process</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId></dependency>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-annotations</artifactId></dependency>

@@ -31,6 +31,7 @@
     <dependency><groupId>io.lockstep</groupId><artifactId>events</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>connect</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>services</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>testkit</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>

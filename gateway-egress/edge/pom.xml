@@ -34,6 +34,7 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>gateway-ingress</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>services</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
     <dependency>
       <groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope>
       <exclusions><exclusion><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></exclusion></exclusions>

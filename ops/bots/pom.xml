@@ -22,6 +22,7 @@
     <dependency><groupId>io.lockstep</groupId><artifactId>python</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>state-machine</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>strategies</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId></dependency>

@@ -12,6 +12,7 @@
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>codecs</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>state-machine</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
   </dependencies>
 </project>

@@ -57,10 +57,11 @@ final class ModulesTest {
         chaos-tests: archive-tools cell cluster-node codecs connect events firm-risk gateway-egress gateway-ingress process\
          services state-machine venue-simulator
         chaos-tests/services: codecs
+        chaos-tests/testkit: codecs state-machine
         chaos-tests/simulation: cell codecs commands events firm-risk gateway-egress gateway-ingress observer process services state-machine\
-         strategies venue-simulator
+         strategies testkit venue-simulator
         chaos-tests/benchmarks: archive-tools backtest cell chaos-tests cluster-node codecs commands connect edge events\
-         gateway-egress gateway-ingress market-files process services state-machine strategies venue-simulator
+         gateway-egress gateway-ingress market-files process services state-machine strategies testkit venue-simulator
         ops/compatibility:
         ops/lint:
         """;

@@ -19,10 +19,10 @@ import io.lockstep.process.log.MemberFiles;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.wire.EngineHost;
-import io.lockstep.statemachine.wire.HashGuard;
 import io.lockstep.statemachine.wire.OutputSink;
+import io.lockstep.testkit.EngineDriver;
+import io.lockstep.testkit.LoggedInput;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,7 +34,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +46,7 @@ final class PlayCell implements OutputSink, Replica, Desk {
 
     private static final int FEED = 1;
     private static final int WINDOW = 1 << 16;
+    private static final int ENTRY_HEADER = 64;
     private static final int LEVELS = 15;
     private static final long[] FIRST_TICKS = {6_000_000, 600_000, 300_000, 300_000, 15_000};
 
@@ -71,8 +71,8 @@ final class PlayCell implements OutputSink, Replica, Desk {
     private final CellHistory history = new CellHistory(SOURCE);
     private volatile boolean hasFailed;
     private volatile boolean isBehind;
-    private final EngineHost host = new EngineHost(Strategies::create, this, new HashGuard(-1), (_, _, _) -> {});
-    private final EventDecoder decoder = new EventDecoder(host, history);
+    private final EngineDriver driver = new EngineDriver(Strategies::create, this);
+    private final EventDecoder decoder = new EventDecoder(driver.host(), history);
     private final List<Session> sessions = new ArrayList<>();
     private final ArrayDeque<Answer> answers = new ArrayDeque<>();
     private final Map<String, Integer> operators = new HashMap<>();
@@ -86,8 +86,6 @@ final class PlayCell implements OutputSink, Replica, Desk {
     private final long[] ticks = FIRST_TICKS.clone();
     private final List<byte[]> operatorInputs = new ArrayList<>();
     private final Map<String, byte[]> packages = new HashMap<>();
-    private long position;
-    private long nowNs;
     private long venueSequence;
 
     /** With the market and the strategies of cell.conf, which run. */
@@ -105,14 +103,14 @@ final class PlayCell implements OutputSink, Replica, Desk {
 
     PlayCell(long startNs, long seed, CellConfig config, Consumer<Entry> log, int level) throws IOException {
         this.log = log;
-        nowNs = startNs;
         random = new Random(seed);
-        append(0, (engine, events) -> {
+        driver.at(startNs).entryLength(ENTRY_HEADER).intercept(this::append);
+        append(new Entry(driver.nextPosition(), startNs, (engine, events) -> {
             events.onNewTerm(0, 0);
             engine.onNewTerm(0, level);
-        });
-        feedIngress = open("FEED:feed", (buffer, offset) -> feedWriter.onMessage(nowNs, buffer, offset));
-        feedWriter.onSessionOpened(nowNs);
+        }));
+        feedIngress = open("FEED:feed", (buffer, offset) -> feedWriter.onMessage(nowNs(), buffer, offset));
+        feedWriter.onSessionOpened(nowNs());
         send(feedWriter, feedIngress);
         instruments.forEach(feed::define);
         instruments.forEach(each -> feed.feedState(each.instrumentId(), FeedState.SYNCED));
@@ -195,44 +193,40 @@ final class PlayCell implements OutputSink, Replica, Desk {
     }
 
     long nowNs() {
-        return nowNs;
+        return driver.timeNs();
     }
 
     /** Opens a session; the principal is role and name, as FEED:feed. */
     synchronized LogWriter.Ingress open(String principal, Session session) {
         sessions.add(session);
-        final int id = sessions.size();
-        final long openedNs = nowNs;
-        append(
-                0,
-                (engine, events) -> engine.onSessionOpened(
-                        events.position(), openedNs, id, principal.getBytes(StandardCharsets.US_ASCII)));
+        final long id = driver.openSession(principal);
         return (buffer, offset, length) -> {
-            final byte[] input = new byte[length];
-            buffer.getBytes(offset, input);
             if (principal.startsWith("OPERATOR:")) {
-                operatorInputs.add(input);
+                operatorInputs.add(EngineDriver.copy(buffer, offset, length).byteArray());
             }
-            final DirectBuffer message = new UnsafeBuffer(input);
-            final long timeNs = nowNs;
-            append(length, (engine, events) -> {
-                events.onInput(message, 0, length);
-                engine.onMessage(events.position(), timeNs, id, message, 0, length);
-            });
+            driver.entryLength(ENTRY_HEADER + length).put(id, buffer, offset, length);
+            driver.entryLength(ENTRY_HEADER);
             return true;
         };
     }
 
-    private void append(int length, BiConsumer<EngineHost, EventDecoder> effect) {
-        position += 64 + length;
-        final Entry entry = new Entry(position, nowNs, effect);
+    private void append(LoggedInput input) {
+        append(new Entry(input.position(), input.timeNs(), (engine, events) -> {
+            if (input.isMessage()) {
+                events.onInput(input.data(), 0, input.data().capacity());
+            }
+            input.applyTo(engine);
+        }));
+    }
+
+    private void append(Entry entry) {
         log.accept(entry);
-        entry.applyTo(host, decoder);
+        entry.applyTo(driver.host(), decoder);
     }
 
     /** All that the writer has, and the answers to it. */
     synchronized void send(LogWriter writer, LogWriter.Ingress ingress) {
-        while (writer.poll(nowNs, ingress) > 0) {
+        while (writer.poll(nowNs(), ingress) > 0) {
             deliver();
         }
     }
@@ -247,21 +241,19 @@ final class PlayCell implements OutputSink, Replica, Desk {
     public void onOutput(long sessionId, DirectBuffer buffer, int offset, int length) {
         decoder.onOutput(sessionId, buffer, offset, length);
         if (sessionId != EVENT) {
-            final byte[] bytes = new byte[length];
-            buffer.getBytes(offset, bytes);
-            answers.add(new Answer((int) sessionId, new UnsafeBuffer(bytes)));
+            answers.add(new Answer((int) sessionId, EngineDriver.copy(buffer, offset, length)));
         }
     }
 
     /** It is so late: the market moves, and the venue trades. */
     synchronized void tick(long newNowNs) {
-        nowNs = newNowNs;
+        driver.at(newNowNs);
         for (final FeedInstrument instrument : instruments) {
             move(instrument.instrumentId());
         }
         send(feedWriter, feedIngress);
         venue.tick();
-        append(0, (engine, events) -> engine.onTimer(events.position(), newNowNs));
+        driver.tick();
         deliver();
     }
 
@@ -271,8 +263,8 @@ final class PlayCell implements OutputSink, Replica, Desk {
         final long bid = ticks[id];
         final long ask = bid + Math.max(1, step / 5);
         venueSequence++;
-        feed.bestQuote(nowNs, id, venueSequence, bid, lots(id), ask, lots(id));
-        feed.depthBegin(nowNs, id, venueSequence, true);
+        feed.bestQuote(nowNs(), id, venueSequence, bid, lots(id), ask, lots(id));
+        feed.depthBegin(nowNs(), id, venueSequence, true);
         for (int level = 0; level < LEVELS; level++) {
             feed.depthLevel(Side.BUY, bid - level * step, lots(id));
         }
@@ -281,7 +273,7 @@ final class PlayCell implements OutputSink, Replica, Desk {
         }
         feed.depthEnd();
         final boolean isBuy = random.nextBoolean();
-        feed.trade(nowNs, id, isBuy ? Side.BUY : Side.SELL, venueSequence, isBuy ? ask : bid, 1 + random.nextInt(50));
+        feed.trade(nowNs(), id, isBuy ? Side.BUY : Side.SELL, venueSequence, isBuy ? ask : bid, 1 + random.nextInt(50));
         venue.onQuote(id, bid, ask);
     }
 
@@ -291,7 +283,7 @@ final class PlayCell implements OutputSink, Replica, Desk {
 
     @Override
     public synchronized <T extends @Nullable Object> T ask(Function<EngineHost, T> question) {
-        return question.apply(host);
+        return question.apply(driver.host());
     }
 
     /** As the cluster does it, but at once. */
@@ -303,8 +295,8 @@ final class PlayCell implements OutputSink, Replica, Desk {
                 WINDOW,
                 (_, _, _) -> {});
         final LogWriter.Ingress ingress =
-                open("OPERATOR:" + principal, (buffer, offset) -> writer.onMessage(nowNs, buffer, offset));
-        writer.onSessionOpened(nowNs);
+                open("OPERATOR:" + principal, (buffer, offset) -> writer.onMessage(nowNs(), buffer, offset));
+        writer.onSessionOpened(nowNs());
         send(writer, ingress);
         writer.commit(input.encode(writer::begin));
         send(writer, ingress);

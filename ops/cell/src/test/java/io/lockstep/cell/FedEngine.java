@@ -8,14 +8,12 @@ import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.InstrumentDefinedEncoder;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.OrderType;
-import io.lockstep.codecs.log.PortfolioDefinedEncoder;
-import io.lockstep.codecs.log.PositionSide;
-import io.lockstep.codecs.log.RiskLimitsSetEncoder;
-import io.lockstep.codecs.log.ShardDefinedEncoder;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.log.SubmitOrdersEncoder;
 import io.lockstep.codecs.log.TimeInForce;
 import io.lockstep.codecs.log.TriggerBy;
+import io.lockstep.codecs.outbox.InputRejectedDecoder;
+import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.MarketData;
 import io.lockstep.gatewayingress.feed.MarketDataWriter;
@@ -25,9 +23,7 @@ import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.strategy.Strategies;
-import io.lockstep.statemachine.wire.EngineHost;
-import io.lockstep.statemachine.wire.HashGuard;
-import java.nio.charset.StandardCharsets;
+import io.lockstep.testkit.EngineDriver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +31,6 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 /** The real engine behind a feed's filter and writers, with a log that can stall. It has one perpetual. */
@@ -46,80 +41,67 @@ final class FedEngine {
     private static final long HOUR_NS = TimeUnit.HOURS.toNanos(1);
 
     private final LogWriter feed = new LogWriter(FEED, 1, WINDOW);
-    private final LogWriter operator = new LogWriter(OPERATOR, 1, WINDOW, (_, reason, _) -> {
-        throw new AssertionError(reason);
-    });
     private final MarketDataWriter writer = new MarketDataWriter(feed);
     private final MarketFilter filter;
     private final MarketNeeds needs = new MarketNeeds();
-    private final List<Runnable> responses = new ArrayList<>();
-    private final EngineHost host =
-            new EngineHost(Strategies::create, this::onOutput, new HashGuard(-1), (_, _, _) -> {});
-    private long nowNs = HOUR_NS;
-    private long position;
+    private final List<DirectBuffer> responses = new ArrayList<>();
+    private final EngineDriver log = new EngineDriver(Strategies::create, this::onOutput).request(true, true);
     private int batches;
 
     FedEngine(boolean recordsAll) {
         filter = new MarketFilter(writer, recordsAll, writer::isConflating, _ -> {});
-        host.onNewTerm(0, Levels.NEWEST);
-        open(feed, "FEED:feed");
-        open(operator, "OPERATOR:operator");
+        log.at(HOUR_NS).start(Levels.NEWEST).openSession(FEED, "FEED:feed");
+        reconnect();
+        log.connect(OPERATOR, "OPERATOR:operator", 1);
         feed.commit(PlainInstrument.encode(feed.begin(new InstrumentDefinedEncoder()), 0, "BTC", 1_000_000)
                 .venue(VenueRegistry.DEFAULT.perpetual())
                 .kind(InstrumentKind.LINEAR_PERPETUAL)
                 .fundingIntervalNs(HOUR_NS));
         filter.feedState(0, FeedState.SYNCED);
         drain();
-        command(operator.begin(new ShardDefinedEncoder()).positionSide(PositionSide.NET));
-        command(operator.begin(new RiskLimitsSetEncoder())
+        command(log.shard(0, 0));
+        command(log.shardLimits(0, 100_000, HOUR_NS)
                 .maxOrderLots(1_000)
-                .maxOrderNotionalUnits(1L << 50)
-                .priceCollarPpm(100_000)
                 .maxPositionLots(1_000_000)
-                .maxOrdersPerWindow(1_000)
-                .windowNs(1)
-                .staleAfterNs(HOUR_NS)
-                .placeWithinNs(HOUR_NS));
-    }
-
-    private void open(LogWriter source, String principal) {
-        host.onSessionOpened(++position, nowNs, source.sourceId(), principal.getBytes(StandardCharsets.US_ASCII));
-        source.onSessionOpened(nowNs);
-        send(source);
+                .maxOrdersPerWindow(1_000));
     }
 
     private void onOutput(long session, DirectBuffer buffer, int offset, int length) {
-        final UnsafeBuffer copy = new UnsafeBuffer(new byte[length]);
-        copy.putBytes(0, buffer, offset, length);
-        responses.add(() -> (session == FEED ? feed : operator).onMessage(nowNs, copy, 0));
+        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, offset);
+        if (session == FEED) {
+            responses.add(EngineDriver.copy(buffer, offset, length));
+        } else if (header.templateId() == InputRejectedDecoder.TEMPLATE_ID) {
+            throw new AssertionError(new InputRejectedDecoder()
+                    .wrapAndApplyHeader(buffer, offset, header)
+                    .reason());
+        }
     }
 
-    private void send(LogWriter source) {
-        source.poll(nowNs, (buffer, offset, length) -> {
+    private void pollFeed() {
+        feed.poll(log.timeNs(), (buffer, offset, length) -> {
             final int count = InputBatch.count(buffer, offset, length);
             if (count == 0) {
-                host.onMessage(++position, nowNs, source.sourceId(), buffer, offset, length);
+                log.put(FEED, buffer, offset, length);
             }
             for (int i = 0, at = offset + InputBatch.FIRST; i < count; i++, at = InputBatch.next(buffer, at)) {
-                host.onMessage(++position, nowNs, source.sourceId(), buffer, at, InputBatch.lengthAt(buffer, at));
+                log.put(FEED, buffer, at, InputBatch.lengthAt(buffer, at));
             }
             batches += Math.min(1, count);
             return true;
         });
-        responses.forEach(Runnable::run);
+        responses.forEach(response -> feed.onMessage(log.timeNs(), response, 0));
         responses.clear();
     }
 
     private void command(MessageEncoderFlyweight encoder) {
-        operator.commit(encoder);
-        send(operator);
+        log.send(OPERATOR, encoder);
         if (needs.isUrgent(state())) {
             publishNeeds();
         }
     }
 
     void placeStop(Side side, TriggerBy by, long triggerTicks, int trailingPpm) {
-        final SubmitOrdersEncoder order = operator.begin(new SubmitOrdersEncoder());
+        final SubmitOrdersEncoder order = log.begin(new SubmitOrdersEncoder());
         PlainOrder.encode(
                         order,
                         0,
@@ -135,12 +117,7 @@ final class FedEngine {
     }
 
     void defineBot(String kind) {
-        final PortfolioDefinedEncoder bot = operator.begin(new PortfolioDefinedEncoder())
-                .strategyId(1)
-                .kind(kind)
-                .name("bot");
-        bot.shardsCount(1).next().shardId(0);
-        command(bot);
+        command(log.portfolio(1, kind, "bot", 0));
     }
 
     void publishNeeds() {
@@ -152,14 +129,14 @@ final class FedEngine {
     }
 
     void reconnect() {
-        feed.onSessionOpened(nowNs);
-        send(feed);
+        feed.onSessionOpened(log.timeNs());
+        pollFeed();
     }
 
     /** The feed receives an event, 10 ms after the previous one. */
     void receive(Consumer<MarketData> event) {
-        nowNs += TimeUnit.MILLISECONDS.toNanos(10);
-        filter.onTime(nowNs);
+        log.advance(TimeUnit.MILLISECONDS.toNanos(10));
+        filter.onTime(log.timeNs());
         filter.onTimer();
         event.accept(filter);
         filter.endBatch();
@@ -168,7 +145,7 @@ final class FedEngine {
     /** The log takes everything that waits. */
     void drain() {
         do {
-            send(feed);
+            pollFeed();
         } while (writer.poll() > 0);
     }
 
@@ -186,7 +163,7 @@ final class FedEngine {
     }
 
     EngineState state() {
-        return host.state();
+        return log.state();
     }
 
     long inputs() {

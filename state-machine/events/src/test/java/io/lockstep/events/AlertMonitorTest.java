@@ -67,25 +67,21 @@ final class AlertMonitorTest {
     private void pass(int seconds) {
         for (int i = 0; i < seconds; i++) {
             log.elapse(Duration.ofSeconds(1));
-            log.send(GATEWAY, log.begin(GATEWAY, new LeaseRenewEncoder()).epoch(epoch));
+            log.send(GATEWAY, log.begin(new LeaseRenewEncoder()).epoch(epoch));
         }
     }
 
     private void setState(Scope scope, TradingState state) {
         log.send(
                 OPERATOR,
-                log.begin(OPERATOR, new TradingStateSetEncoder())
-                        .scopeKind(scope)
-                        .state(state));
+                log.begin(new TradingStateSetEncoder()).scopeKind(scope).state(state));
     }
 
     private void resume(Scope scope) {
         setState(scope, TradingState.ACTIVE);
         log.send(
                 APPROVER,
-                log.begin(APPROVER, new ChangeDecidedEncoder())
-                        .changeId(++changes)
-                        .approved((short) 1));
+                log.begin(new ChangeDecidedEncoder()).changeId(++changes).approved((short) 1));
     }
 
     /** Buys 0.01 BTC at 60,000, so a move of 100 is 1 USDT. */
@@ -94,7 +90,7 @@ final class AlertMonitorTest {
         log.fill(1, 1, Side.BUY, 6_000_000, "USDT");
         log.send(
                 OPERATOR,
-                log.begin(OPERATOR, new RiskLimitSetEncoder())
+                log.begin(new RiskLimitSetEncoder())
                         .scopeKind(Scope.TOTAL)
                         .limitKind(RiskLimit.DAILY_LOSS_UNITS)
                         .value(limitUsdt * USDT));
@@ -107,13 +103,13 @@ final class AlertMonitorTest {
     }
 
     private void feed(FeedState state) {
-        log.send(FEED, log.begin(FEED, new FeedStatusEncoder()).state(state));
+        log.send(FEED, log.begin(new FeedStatusEncoder()).state(state));
     }
 
     private void balance(long usdt) {
         log.send(
                 GATEWAY,
-                log.begin(GATEWAY, new BalanceReportEncoder())
+                log.begin(new BalanceReportEncoder())
                         .epoch(epoch)
                         .walletUnits(usdt * USDT)
                         .isSettled((short) 1)
@@ -123,7 +119,7 @@ final class AlertMonitorTest {
     private void report(ExecutionKind kind) {
         log.send(
                 GATEWAY,
-                log.begin(GATEWAY, new ExecutionReportEncoder())
+                log.begin(new ExecutionReportEncoder())
                         .epoch(epoch)
                         .orderId(1)
                         .attempt(1)
@@ -256,7 +252,7 @@ final class AlertMonitorTest {
         for (int i = 0; i < 20; i++) {
             log.elapse(Duration.ofSeconds(1));
         }
-        log.send(GATEWAY, log.begin(GATEWAY, new LeaseRequestEncoder()).gatewayId(1));
+        log.send(GATEWAY, log.begin(new LeaseRequestEncoder()).gatewayId(1));
         epoch++;
         report(ExecutionKind.CANCELLED);
         pass(20);
@@ -290,13 +286,13 @@ final class AlertMonitorTest {
     void shouldReportAStrategyFaultUntilItsRestart() {
         log.send(
                 OPERATOR,
-                log.begin(OPERATOR, new StrategyDefinedEncoder())
+                log.begin(new StrategyDefinedEncoder())
                         .otherShardId(Shard.NONE)
                         .kind(ScriptedLog.FAULTY_KIND)
                         .name("trend"));
-        log.send(OPERATOR, log.begin(OPERATOR, new StrategyCommandEncoder()).action(StrategyAction.START));
+        log.send(OPERATOR, log.begin(new StrategyCommandEncoder()).action(StrategyAction.START));
         price(60_001);
-        log.send(OPERATOR, log.begin(OPERATOR, new StrategyCommandEncoder()).action(StrategyAction.START));
+        log.send(OPERATOR, log.begin(new StrategyCommandEncoder()).action(StrategyAction.START));
 
         final List<Notification> all = notifications(FROM_BEGINNING, Set.of());
         assertThat(lines(all))
@@ -312,11 +308,11 @@ final class AlertMonitorTest {
         log.level = 9;
         log.send(
                 OPERATOR,
-                log.begin(OPERATOR, new StrategyDefinedEncoder())
+                log.begin(new StrategyDefinedEncoder())
                         .otherShardId(Shard.NONE)
                         .kind(ScriptedLog.LOOPING_KIND)
                         .name("trend"));
-        log.send(OPERATOR, log.begin(OPERATOR, new StrategyCommandEncoder()).action(StrategyAction.START));
+        log.send(OPERATOR, log.begin(new StrategyCommandEncoder()).action(StrategyAction.START));
         price(60_001);
         resume(Scope.STRATEGY);
         final String title = " CRITICAL Trading halted on strategy trend: an engine defect kept changing its orders";
@@ -329,11 +325,9 @@ final class AlertMonitorTest {
     void shouldReportLowDiskSpaceAndElections() {
         log.open(MEMBER, "MEMBER:member-0");
         for (final int space : new int[] {1, 2, 0}) {
-            log.send(
+            log.put(
                     MEMBER,
-                    log.begin(MEMBER, new DiskReportEncoder())
-                            .memberId((short) 0)
-                            .space((short) space));
+                    log.begin(new DiskReportEncoder()).memberId((short) 0).space((short) space));
             pass(1);
         }
         log.elect();
@@ -472,7 +466,7 @@ final class AlertMonitorTest {
                 List.of(DeploymentAction.PUSH, DeploymentAction.START, DeploymentAction.STOP)) {
             log.send(
                     OPERATOR,
-                    log.begin(OPERATOR, new BotDeploymentChangedEncoder())
+                    log.begin(new BotDeploymentChangedEncoder())
                             .action(action)
                             .bot("dips")
                             .runner("one")
@@ -498,7 +492,7 @@ final class AlertMonitorTest {
 
     @Test
     void shouldReportARejectedSignalOnce() {
-        log.send(OPERATOR, log.begin(OPERATOR, new SignalReceivedEncoder()).timeNs(ScriptedLog.START_NS));
+        log.send(OPERATOR, log.begin(new SignalReceivedEncoder()).timeNs(ScriptedLog.START_NS));
         log.resend();
 
         assertThat(notifications(FROM_BEGINNING, Set.of()))
@@ -511,7 +505,7 @@ final class AlertMonitorTest {
     void shouldWarnOfADelisting() {
         log.send(
                 FEED,
-                PlainInstrument.encode(log.begin(FEED, new InstrumentDefinedEncoder()), 0, "BTC", 1_000_000)
+                PlainInstrument.encode(log.begin(new InstrumentDefinedEncoder()), 0, "BTC", 1_000_000)
                         .expiryNs(ScriptedLog.START_NS + Duration.ofDays(3).toNanos()));
         pass(2);
 

@@ -89,7 +89,7 @@ final class BackstopAlertsTest {
     private static void enableBackstops(ScriptedLog log) {
         log.send(
                 OPERATOR,
-                log.begin(OPERATOR, new RiskLimitSetEncoder())
+                log.begin(new RiskLimitSetEncoder())
                         .scopeKind(Scope.TOTAL)
                         .limitKind(RiskLimit.BACKSTOP_PPM)
                         .value(10_000));
@@ -98,7 +98,7 @@ final class BackstopAlertsTest {
     private void setStep(long lots) {
         log.send(
                 FEED,
-                PlainInstrument.encode(log.begin(FEED, new InstrumentDefinedEncoder()), 0, "BTC", 1_000_000)
+                PlainInstrument.encode(log.begin(new InstrumentDefinedEncoder()), 0, "BTC", 1_000_000)
                         .quantityStepLots(lots)
                         .minNotionalUnits(1));
     }
@@ -106,7 +106,7 @@ final class BackstopAlertsTest {
     private void report(ExecutionKind kind) {
         log.send(
                 GATEWAY,
-                log.begin(GATEWAY, new ExecutionReportEncoder())
+                log.begin(new ExecutionReportEncoder())
                         .orderId(3)
                         .attempt(ClientOrderId.STOP_ATTEMPT)
                         .kind(kind)

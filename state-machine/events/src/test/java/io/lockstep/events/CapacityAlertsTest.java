@@ -49,7 +49,7 @@ final class CapacityAlertsTest {
     void shouldWarnOfANearlyFullCapacityUntilItIsRaised() {
         log.send(
                 OPERATOR,
-                log.begin(OPERATOR, new StrategyDefinedEncoder())
+                log.begin(new StrategyDefinedEncoder())
                         .strategyId(204)
                         .otherShardId(65_535)
                         .kind("momentum")
@@ -57,7 +57,7 @@ final class CapacityAlertsTest {
         pass(2);
         log.send(
                 OPERATOR,
-                log.begin(OPERATOR, new LimitSetEncoder())
+                log.begin(new LimitSetEncoder())
                         .limitId((short) Limit.STRATEGIES.ordinal())
                         .value(512));
         pass(2);
@@ -71,8 +71,8 @@ final class CapacityAlertsTest {
 
     @Test
     void shouldNotReportTheStaleFeedOfARetiredShard() {
-        log.send(OPERATOR, log.begin(OPERATOR, new ScopeRetiredEncoder()).scopeKind(Scope.SHARD));
-        log.send(FEED, log.begin(FEED, new FeedStatusEncoder()).state(FeedState.STALE));
+        log.send(OPERATOR, log.begin(new ScopeRetiredEncoder()).scopeKind(Scope.SHARD));
+        log.send(FEED, log.begin(new FeedStatusEncoder()).state(FeedState.STALE));
         pass(60);
 
         assertThat(notifications(Topic.STALE_FEED)).isEmpty();
@@ -81,7 +81,7 @@ final class CapacityAlertsTest {
     private void addStrategyAndPassADay(int id) {
         log.send(
                 OPERATOR,
-                log.begin(OPERATOR, new StrategyDefinedEncoder())
+                log.begin(new StrategyDefinedEncoder())
                         .strategyId(id)
                         .otherShardId(65_535)
                         .kind("momentum")

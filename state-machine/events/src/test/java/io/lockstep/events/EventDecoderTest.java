@@ -31,9 +31,7 @@ final class EventDecoderTest {
     void trade() {
         log.submit(Side.BUY, 6_000_000, 1_000);
         log.resend();
-        log.send(
-                ScriptedLog.GATEWAY,
-                log.begin(ScriptedLog.GATEWAY, new OutboxResumeEncoder()).epoch(1));
+        log.send(ScriptedLog.GATEWAY, log.begin(new OutboxResumeEncoder()).epoch(1));
         log.fill(1, 601, Side.BUY, 6_000_000, "");
         log.resend();
         log.fill(1, 601, Side.BUY, 6_000_000, "");

@@ -25,17 +25,15 @@ final class PairListAlertTest {
 
     @Test
     void shouldReportAnOverduePairListUntilItsNextSelection() {
-        final PortfolioDefinedEncoder bot = log.begin(OPERATOR, new PortfolioDefinedEncoder())
+        final PortfolioDefinedEncoder bot = log.begin(new PortfolioDefinedEncoder())
                 .strategyId(9)
                 .kind("bot:")
                 .name("leaders");
         bot.shardsCount(1).next().shardId(0);
         log.send(OPERATOR, bot);
-        log.send(
-                OPERATOR,
-                log.begin(OPERATOR, new StrategyCommandEncoder()).strategyId(9).action(StrategyAction.START));
+        log.send(OPERATOR, log.begin(new StrategyCommandEncoder()).strategyId(9).action(StrategyAction.START));
         for (final int seconds : List.of(650, 700, 20)) {
-            final PairsSelectedEncoder selected = log.begin(OPERATOR, new PairsSelectedEncoder())
+            final PairsSelectedEncoder selected = log.begin(new PairsSelectedEncoder())
                     .strategyId(9)
                     .candidates(5)
                     .intervalSeconds(60);

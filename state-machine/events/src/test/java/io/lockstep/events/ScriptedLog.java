@@ -1,28 +1,8 @@
 package io.lockstep.events;
 
-import io.lockstep.codecs.PlainInstrument;
-import io.lockstep.codecs.PlainOrder;
-import io.lockstep.codecs.log.BestQuoteEncoder;
-import io.lockstep.codecs.log.ExecutionKind;
-import io.lockstep.codecs.log.ExecutionReportEncoder;
-import io.lockstep.codecs.log.FeedState;
-import io.lockstep.codecs.log.FeedStatusEncoder;
-import io.lockstep.codecs.log.FillOrigin;
 import io.lockstep.codecs.log.InstrumentDefinedEncoder;
-import io.lockstep.codecs.log.LeaseRenewEncoder;
-import io.lockstep.codecs.log.LeaseRequestEncoder;
-import io.lockstep.codecs.log.Liquidity;
-import io.lockstep.codecs.log.MessageHeaderEncoder;
-import io.lockstep.codecs.log.OrderType;
-import io.lockstep.codecs.log.OriginEncoder;
-import io.lockstep.codecs.log.PositionSide;
-import io.lockstep.codecs.log.RiskLimitsSetEncoder;
-import io.lockstep.codecs.log.ShardDefinedEncoder;
+import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.Side;
-import io.lockstep.codecs.log.SourceHelloEncoder;
-import io.lockstep.codecs.log.SubmitOrdersEncoder;
-import io.lockstep.codecs.log.TimeInForce;
-import io.lockstep.codecs.log.TradeEncoder;
 import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.events.alerts.AlertMonitor;
 import io.lockstep.events.alerts.MonitorState;
@@ -38,25 +18,24 @@ import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
 import io.lockstep.statemachine.wire.EngineHost;
-import io.lockstep.statemachine.wire.HashGuard;
 import io.lockstep.statemachine.wire.OutputSink;
 import io.lockstep.statemachine.wire.SnapshotReader;
 import io.lockstep.statemachine.wire.SnapshotWriter;
-import java.nio.charset.StandardCharsets;
+import io.lockstep.testkit.EngineDriver;
+import io.lockstep.testkit.LoggedInput;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 /** A log in memory, which tests write and then replay into a decoder, optionally from a snapshot. */
 final class ScriptedLog {
-    static final long START_NS = 1_700_000_000_000_000_000L;
+    static final long START_NS = EngineDriver.START_NS;
     static final int FEED = 1;
     static final int GATEWAY = 2;
     static final int OPERATOR = 3;
@@ -68,17 +47,10 @@ final class ScriptedLog {
 
     static final int ENTRY_LENGTH = 100;
 
-    private static final int ELECTION = -1;
-
-    /** @param principal set if the entry opens a session; otherwise the entry is a message, or a timer if that is empty */
-    @SuppressWarnings("ArrayRecordComponent")
-    private record Entry(long timeNs, int session, String principal, byte[] message) {}
-
-    private final List<Entry> entries = new ArrayList<>();
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[1_024]);
-    private final long[] sequences = new long[MEMBER + 1];
+    private final List<LoggedInput> entries = new ArrayList<>();
+    private final Set<Long> electionPositions = new HashSet<>();
+    private final EngineDriver log = new EngineDriver(Strategies::create, (_, _, _, _) -> {});
     private final UnaryOperator<InstrumentDefinedEncoder> terms;
-    private long nowNs = START_NS;
     private long tradeId;
 
     /** Begins with shard 0 on instrument 0 (BTC), ready to trade at 60,000. */
@@ -91,139 +63,93 @@ final class ScriptedLog {
     /** @param terms changes each instrument from a plain spot pair */
     ScriptedLog(UnaryOperator<InstrumentDefinedEncoder> terms) {
         this.terms = terms;
-        elapse(Duration.ZERO);
+        log.entryLength(ENTRY_LENGTH).request(true, true).intercept(entries::add);
+        log.tick();
         open(FEED, "FEED:feed");
         open(GATEWAY, "GATEWAY:gateway-1");
         open(OPERATOR, "OPERATOR:alice");
         instrument(0, "BTC");
-        send(OPERATOR, begin(OPERATOR, new ShardDefinedEncoder()).positionSide(PositionSide.NET));
+        send(OPERATOR, log.shard(0, 0));
         final long weekNs = Duration.ofDays(7).toNanos();
         send(
                 OPERATOR,
-                begin(OPERATOR, new RiskLimitsSetEncoder())
+                log.shardLimits(0, 10_000, weekNs)
                         .maxOrderLots(10_000)
-                        .maxOrderNotionalUnits(1L << 50)
-                        .priceCollarPpm(10_000)
                         .maxPositionLots(100_000)
-                        .maxOrdersPerWindow(100)
-                        .windowNs(weekNs)
-                        .staleAfterNs(weekNs)
-                        .placeWithinNs(weekNs));
-        send(GATEWAY, begin(GATEWAY, new LeaseRequestEncoder()).gatewayId(1));
+                        .windowNs(weekNs));
+        send(GATEWAY, log.leaseRequest(0));
         quote(0, 6_000_000);
     }
 
     void instrument(int id, String baseAsset) {
-        send(
-                FEED,
-                terms.apply(
-                        PlainInstrument.encode(begin(FEED, new InstrumentDefinedEncoder()), id, baseAsset, 1_000_000)));
-        send(FEED, begin(FEED, new FeedStatusEncoder()).instrumentId(id).state(FeedState.SYNCED));
+        send(FEED, terms.apply(log.instrument(id, InstrumentKind.SPOT, baseAsset, 1_000_000)));
+        send(FEED, log.feedSynced(id));
     }
 
     void quote(int instrumentId, long midTicks) {
         send(
                 FEED,
-                begin(FEED, new BestQuoteEncoder())
-                        .instrumentId(instrumentId)
-                        .receiveTimeNs(nowNs)
-                        .venueSequence(entries.size())
-                        .bidTicks(midTicks - 1)
-                        .bidLots(1)
-                        .askTicks(midTicks + 1)
-                        .askLots(1));
+                log.quote(instrumentId, entries.size(), midTicks - 1, midTicks + 1, 1)
+                        .receiveTimeNs(log.timeNs()));
     }
 
     void trade(long priceTicks, long lots) {
-        send(
-                FEED,
-                begin(FEED, new TradeEncoder())
-                        .aggressor(Side.BUY)
-                        .tradeId(++tradeId)
-                        .priceTicks(priceTicks)
-                        .quantityLots(lots));
+        send(FEED, log.trade(0, ++tradeId, Side.BUY, priceTicks, lots));
     }
 
     void submit(Side side, long priceTicks, long lots) {
-        final SubmitOrdersEncoder order = begin(OPERATOR, new SubmitOrdersEncoder());
-        PlainOrder.encode(order, 0, side, OrderType.LIMIT, TimeInForce.GTC, priceTicks, lots);
-        send(OPERATOR, order);
+        send(OPERATOR, log.limitOrder(0, side, priceTicks, lots));
+    }
+
+    void stop(long triggerTicks, long lots) {
+        send(OPERATOR, log.stopOrder(0, Side.SELL, triggerTicks, lots));
     }
 
     /** Reports a fill of 1,000 lots, with a fee of 0.00075. */
     void fill(long orderId, long venueTradeId, Side side, long priceTicks, String feeAsset) {
         send(
                 GATEWAY,
-                begin(GATEWAY, new ExecutionReportEncoder())
-                        .orderId(orderId)
-                        .attempt(1)
-                        .kind(ExecutionKind.FILL)
-                        .side(side)
-                        .liquidity(Liquidity.TAKER)
-                        .fillOrigin(FillOrigin.ORDER)
-                        .tradeId(venueTradeId)
-                        .priceTicks(priceTicks)
-                        .quantityLots(1_000)
+                log.fill(0, orderId, side, venueTradeId, priceTicks, 1_000)
                         .feeUnits(75_000)
                         .feeAsset(feeAsset));
     }
 
     /** Appends a timer entry. */
     void elapse(Duration duration) {
-        nowNs += duration.toNanos();
-        entries.add(new Entry(nowNs, 0, "", new byte[0]));
+        log.advance(duration.toNanos()).tick();
     }
 
     /** Appends the first entry of a new leader. */
     void elect() {
-        entries.add(new Entry(nowNs, ELECTION, "", new byte[0]));
+        log.tick();
+        electionPositions.add(position());
     }
 
-    /** Appends the last entry again, as a writer does that missed its acknowledgement. */
+    /** Appends the last message again, as a writer does that missed its acknowledgement. */
     void resend() {
-        entries.add(entries.getLast());
+        final LoggedInput last = entries.getLast();
+        log.put(last.sessionId(), last.data(), 0, last.data().capacity());
     }
 
     long position() {
-        return (long) entries.size() * ENTRY_LENGTH;
+        return log.position();
     }
 
     void open(int source, String principal) {
-        entries.add(new Entry(nowNs, source, principal, new byte[0]));
-        send(
-                source,
-                new SourceHelloEncoder()
-                        .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
-                        .sourceId(source)
-                        .writerId(40 + source));
+        log.connect(source, principal, 40 + source);
     }
 
-    /** Begins the source's next input, with all other fields 0. */
-    <E extends MessageEncoderFlyweight> E begin(int source, E message) {
-        buffer.setMemory(0, buffer.capacity(), (byte) 0);
-        new MessageHeaderEncoder()
-                .wrap(buffer, 0)
-                .blockLength(message.sbeBlockLength())
-                .templateId(message.sbeTemplateId())
-                .schemaId(message.sbeSchemaId())
-                .version(message.sbeSchemaVersion());
-        new OriginEncoder()
-                .wrap(buffer, MessageHeaderEncoder.ENCODED_LENGTH)
-                .sourceId(source)
-                .sequence(++sequences[source])
-                .flags()
-                .ackRequested(true)
-                .resultRequested(true);
-        message.wrap(buffer, MessageHeaderEncoder.ENCODED_LENGTH);
-        return message;
+    <E extends MessageEncoderFlyweight> E begin(E message) {
+        return log.begin(message);
     }
 
     void send(int source, MessageEncoderFlyweight message) {
-        entries.add(new Entry(
-                nowNs,
-                source,
-                "",
-                Arrays.copyOf(buffer.byteArray(), MessageHeaderEncoder.ENCODED_LENGTH + message.encodedLength())));
+        log.send(source, message);
+    }
+
+    /** Appends a message that has no sequence number. */
+    void put(int source, MessageEncoderFlyweight message) {
+        log.put(source, message);
     }
 
     List<Event> events(Set<EventKind> kinds, StreamStart start, long snapshotPosition) {
@@ -247,7 +173,7 @@ final class ScriptedLog {
     List<String> notificationsAfter(int seconds, Topic topic, VenueEnvironment environment) {
         for (int i = 0; i < seconds; i++) {
             elapse(Duration.ofSeconds(1));
-            send(GATEWAY, begin(GATEWAY, new LeaseRenewEncoder()).epoch(1).environment(environment));
+            send(GATEWAY, log.leaseRenewal(0, 1).environment(environment));
         }
         final List<Notification> all = new ArrayList<>();
         replay(
@@ -268,30 +194,26 @@ final class ScriptedLog {
     void replay(EventListener listener, StreamStart start, long snapshotPosition) {
         final EngineHost earlier = host((_, _, _, _) -> {});
         earlier.onNewTerm(0, level);
-        long position = 0;
-        while (position < snapshotPosition) {
-            position += ENTRY_LENGTH;
-            apply(earlier, position);
-        }
+        final int skipped = (int) (snapshotPosition / ENTRY_LENGTH);
+        entries.subList(0, skipped).forEach(entry -> apply(earlier, entry));
         final List<EventDecoder> sink = new ArrayList<>();
         final EngineHost host =
                 host((session, output, offset, length) -> sink.getFirst().onOutput(session, output, offset, length));
-        if (position == 0) {
+        if (skipped == 0) {
             host.onNewTerm(0, level);
         } else {
             SnapshotWriter.write(earlier, false, new SnapshotReader(host)::read);
         }
-        final EventDecoder decoder = new EventDecoder(host, position, listener, start, null);
+        final EventDecoder decoder = new EventDecoder(host, snapshotPosition, listener, start, null);
         sink.add(decoder);
-        while (position < position()) {
-            position += ENTRY_LENGTH;
-            final Entry entry = entry(position);
-            decoder.beginEntry(position, entry.timeNs);
-            decoder.onInput(new UnsafeBuffer(entry.message), 0, entry.message.length);
-            if (entry.session == ELECTION) {
-                decoder.onNewTerm(position, 1);
+        for (final LoggedInput entry : entries.subList(skipped, entries.size())) {
+            decoder.beginEntry(entry.position(), entry.timeNs());
+            if (entry.isMessage()) {
+                decoder.onInput(entry.data(), 0, entry.data().capacity());
+            } else if (electionPositions.contains(entry.position())) {
+                decoder.onNewTerm(entry.position(), 1);
             }
-            apply(host, position);
+            apply(host, entry);
             decoder.endEntry();
         }
     }
@@ -303,15 +225,13 @@ final class ScriptedLog {
                 throw new ArithmeticException();
             }
         };
-        return new EngineHost(
+        return EngineDriver.newHost(
                 (kind, context) -> switch (kind) {
                     case FAULTY_KIND -> faulty;
                     case LOOPING_KIND -> looping(context);
                     default -> Strategies.create(kind, context);
                 },
-                sink,
-                new HashGuard(-1),
-                (_, _, _) -> {});
+                sink);
     }
 
     private static Strategy looping(StrategyContext context) {
@@ -328,28 +248,10 @@ final class ScriptedLog {
         };
     }
 
-    private Entry entry(long position) {
-        return entries.get((int) (position / ENTRY_LENGTH) - 1);
-    }
-
-    private void apply(EngineHost host, long position) {
-        final Entry entry = entry(position);
-        if (!entry.principal.isEmpty()) {
-            host.onSessionOpened(
-                    position, entry.timeNs, entry.session, entry.principal.getBytes(StandardCharsets.US_ASCII));
-        } else if (entry.message.length > 0) {
-            host.onMessage(
-                    position, entry.timeNs, entry.session, new UnsafeBuffer(entry.message), 0, entry.message.length);
-        } else {
-            host.onTimer(position, entry.timeNs);
-            host.identifyCell(entry.timeNs);
+    private static void apply(EngineHost host, LoggedInput entry) {
+        entry.applyTo(host);
+        if (entry.kind() == LoggedInput.Kind.TIMER) {
+            host.identifyCell(entry.timeNs());
         }
-    }
-
-    void stop(long triggerTicks, long lots) {
-        final SubmitOrdersEncoder stop = begin(OPERATOR, new SubmitOrdersEncoder());
-        PlainOrder.encode(stop, 0, Side.SELL, OrderType.STOP_MARKET, TimeInForce.GTC, 0, lots)
-                .triggerTicks(triggerTicks);
-        send(OPERATOR, stop);
     }
 }

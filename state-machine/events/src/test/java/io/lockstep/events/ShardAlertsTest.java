@@ -27,7 +27,7 @@ final class ShardAlertsTest {
     ShardAlertsTest() {
         log.send(
                 GATEWAY,
-                log.begin(GATEWAY, new BalanceReportEncoder())
+                log.begin(new BalanceReportEncoder())
                         .epoch(1)
                         .walletUnits(1_000_00000000L)
                         .isSettled((short) 1)
@@ -54,9 +54,7 @@ final class ShardAlertsTest {
     void shouldWarnOfALeverageThatIsChangedAtTheVenue() {
         requestLeverage(10);
         reportLeverage(10);
-        log.send(
-                GATEWAY,
-                log.begin(GATEWAY, new LeverageReportEncoder()).epoch(1).requestId(1));
+        log.send(GATEWAY, log.begin(new LeverageReportEncoder()).epoch(1).requestId(1));
         assertThat(log.notificationsAfter(2, Topic.MARGIN)).isEmpty();
         reportLeverage(25);
         assertThat(log.notificationsAfter(2, Topic.MARGIN))
@@ -78,7 +76,7 @@ final class ShardAlertsTest {
     void shouldWarnOfAPositionThatCannotBeTraded() {
         log.send(
                 FEED,
-                perpetual(PlainInstrument.encode(log.begin(FEED, new InstrumentDefinedEncoder()), 0, "BTC", 1_000_000))
+                perpetual(PlainInstrument.encode(log.begin(new InstrumentDefinedEncoder()), 0, "BTC", 1_000_000))
                         .status(InstrumentStatus.CLOSED));
         assertThat(log.notificationsAfter(2, Topic.DELISTING))
                 .singleElement()
@@ -112,13 +110,13 @@ final class ShardAlertsTest {
     private void requestLeverage(int leverage) {
         log.send(
                 OPERATOR,
-                log.begin(OPERATOR, new LeverageRequestedEncoder())
+                log.begin(new LeverageRequestedEncoder())
                         .marginMode(MarginMode.ISOLATED)
                         .leverage(leverage));
     }
 
     private void reportLeverage(int leverage) {
-        final MarginReportEncoder report = log.begin(GATEWAY, new MarginReportEncoder())
+        final MarginReportEncoder report = log.begin(new MarginReportEncoder())
                 .epoch(1)
                 .marginMode(MarginMode.ISOLATED)
                 .leverage(leverage);

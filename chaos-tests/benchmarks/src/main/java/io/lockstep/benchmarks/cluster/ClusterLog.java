@@ -1,11 +1,11 @@
 package io.lockstep.benchmarks.cluster;
 
-import io.lockstep.benchmarks.workload.EngineLog;
-import io.lockstep.benchmarks.workload.InputLog;
+import io.lockstep.benchmarks.workload.EngineSetup;
 import io.lockstep.codecs.Principals;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.statemachine.engine.session.Role;
 import io.lockstep.statemachine.wire.OutputSink;
+import io.lockstep.testkit.InputLog;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.Map;
@@ -41,7 +41,7 @@ public final class ClusterLog implements InputLog, AutoCloseable {
     private ClusterSession open(Principals principals, String name, String aeronDirectory, Role role, OutputSink sink)
             throws IOException {
         return new ClusterSession(
-                cluster.address(), principals.require(name), aeronDirectory, EngineLog.session(role), sink);
+                cluster.address(), principals.require(name), aeronDirectory, EngineSetup.session(role), sink);
     }
 
     @Override

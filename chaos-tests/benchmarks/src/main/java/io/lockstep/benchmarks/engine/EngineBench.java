@@ -1,24 +1,22 @@
 package io.lockstep.benchmarks.engine;
 
 import io.lockstep.benchmarks.workload.AcceptingVenue;
-import io.lockstep.benchmarks.workload.EngineLog;
 import io.lockstep.benchmarks.workload.EngineSetup;
 import io.lockstep.benchmarks.workload.MarketRing;
 import io.lockstep.benchmarks.workload.PreparedInput;
-import io.lockstep.codecs.PlainOrder;
 import io.lockstep.codecs.log.ExecutionKind;
 import io.lockstep.codecs.log.ExecutionReportEncoder;
-import io.lockstep.codecs.log.OrderType;
 import io.lockstep.codecs.log.Side;
-import io.lockstep.codecs.log.SubmitOrdersEncoder;
-import io.lockstep.codecs.log.TimeInForce;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.session.Role;
 import io.lockstep.statemachine.engine.strategy.Strategies;
+import io.lockstep.statemachine.engine.strategy.Strategy;
+import io.lockstep.statemachine.engine.strategy.StrategyContext;
 import io.lockstep.statemachine.wire.EngineHost;
-import io.lockstep.statemachine.wire.HashGuard;
+import io.lockstep.testkit.EngineDriver;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Mode;
@@ -42,20 +40,14 @@ public class EngineBench {
     /** An engine with what it needs around it. */
     abstract static class World {
         final AcceptingVenue venue = new AcceptingVenue();
-        final EngineHost host = new EngineHost(
-                (kind, context) -> kind.equals(TickingStrategy.KIND)
-                        ? new TickingStrategy(context)
-                        : Strategies.create(kind, context),
-                venue,
-                new HashGuard(-1),
-                (position, timeNs, hash) -> {});
-        final EngineLog log = atNewestLevel(host);
+        final EngineDriver log =
+                EngineSetup.connectRoles(new EngineDriver(World::strategy, venue).start(Levels.NEWEST));
+        final EngineHost host = log.host();
         final EngineSetup desk = new EngineSetup(log);
         private int sinceRenewal;
 
-        private static EngineLog atNewestLevel(EngineHost host) {
-            host.onNewTerm(0, Levels.NEWEST);
-            return new EngineLog(host);
+        private static @Nullable Strategy strategy(String kind, StrategyContext context) {
+            return kind.equals(TickingStrategy.KIND) ? new TickingStrategy(context) : Strategies.create(kind, context);
         }
 
         void beforeInput() {
@@ -145,9 +137,7 @@ public class EngineBench {
         private long submit(Side side) {
             final long priceTicks =
                     EngineSetup.MID_TICKS + (side == Side.BUY ? -1 : 1); // it would not take the other one
-            final SubmitOrdersEncoder order = log.begin(Role.OPERATOR, new SubmitOrdersEncoder());
-            PlainOrder.encode(order, 0, side, OrderType.LIMIT, TimeInForce.GTC, priceTicks, LOTS);
-            log.send(Role.OPERATOR, order);
+            log.send(Role.OPERATOR, log.limitOrder(0, side, priceTicks, LOTS));
             venue.answerAll(log);
             return venue.lastOrderId();
         }
@@ -182,14 +172,13 @@ public class EngineBench {
         private long tradeId;
 
         private PreparedInput order(Side side) {
-            final SubmitOrdersEncoder order = log.begin(Role.OPERATOR, new SubmitOrdersEncoder());
-            PlainOrder.encode(order, 0, side, OrderType.LIMIT, TimeInForce.GTC, EngineSetup.MID_TICKS, LOTS);
-            return log.prepare(Role.OPERATOR, order);
+            return new PreparedInput(log, Role.OPERATOR, log.limitOrder(0, side, EngineSetup.MID_TICKS, LOTS));
         }
 
         private PreparedInput report(ExecutionKind kind) {
             final boolean isFill = kind == ExecutionKind.FILL;
-            return log.prepare(
+            return new PreparedInput(
+                    log,
                     Role.GATEWAY,
                     venue.begin(log, 0, 1, 0)
                             .kind(kind)

@@ -1,14 +1,13 @@
 package io.lockstep.benchmarks.engine;
 
 import io.lockstep.benchmarks.workload.AcceptingVenue;
-import io.lockstep.benchmarks.workload.EngineLog;
 import io.lockstep.benchmarks.workload.EngineSetup;
 import io.lockstep.benchmarks.workload.MarketRing;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.wire.EngineHost;
-import io.lockstep.statemachine.wire.HashGuard;
 import io.lockstep.statemachine.wire.SnapshotReader;
 import io.lockstep.statemachine.wire.SnapshotWriter;
+import io.lockstep.testkit.EngineDriver;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import org.agrona.ExpandableDirectByteBuffer;
@@ -24,13 +23,13 @@ final class SnapshotBench {
     private static final int UNANSWERED = 10;
 
     private final AcceptingVenue venue = new AcceptingVenue();
-    private final EngineHost host = newHost(venue);
+    private final EngineDriver log = EngineSetup.connectRoles(new EngineDriver(Strategies::create, venue));
+    private final EngineHost host = log.host();
     private final ExpandableDirectByteBuffer bytes = new ExpandableDirectByteBuffer(64 * 1024 * 1024);
     private final IntArrayList pieces = new IntArrayList();
     private int length;
 
     private SnapshotBench(int orders, int instruments) throws IOException {
-        final EngineLog log = new EngineLog(host);
         final EngineSetup desk = new EngineSetup(log);
         final MarketRing quotes = MarketRing.ofQuotes(instruments);
         final MarketRing depth = MarketRing.ofDepth(instruments);
@@ -54,10 +53,6 @@ final class SnapshotBench {
                 "the engine has fewer open orders than the benchmark submitted");
     }
 
-    private static EngineHost newHost(AcceptingVenue venue) {
-        return new EngineHost(Strategies::create, venue, new HashGuard(-1), (position, timeNs, hash) -> {});
-    }
-
     private double write() {
         length = 0;
         pieces.clear();
@@ -72,7 +67,7 @@ final class SnapshotBench {
 
     private double load() {
         final long beganNs = System.nanoTime();
-        final EngineHost loaded = newHost(new AcceptingVenue());
+        final EngineHost loaded = EngineDriver.newHost(Strategies::create, new AcceptingVenue());
         final SnapshotReader reader = new SnapshotReader(loaded);
         int offset = 0;
         for (int i = 0; i < pieces.size(); i++) {

@@ -1,15 +1,9 @@
 package io.lockstep.benchmarks.stream;
 
 import io.lockstep.benchmarks.workload.AcceptingVenue;
-import io.lockstep.benchmarks.workload.EngineLog;
 import io.lockstep.benchmarks.workload.EngineSetup;
-import io.lockstep.codecs.PlainOrder;
-import io.lockstep.codecs.log.BestQuoteEncoder;
 import io.lockstep.codecs.log.ExecutionKind;
-import io.lockstep.codecs.log.OrderType;
 import io.lockstep.codecs.log.Side;
-import io.lockstep.codecs.log.SubmitOrdersEncoder;
-import io.lockstep.codecs.log.TimeInForce;
 import io.lockstep.codecs.log.TradeStopSetEncoder;
 import io.lockstep.commands.input.LogInput;
 import io.lockstep.edge.desk.Desk;
@@ -22,7 +16,7 @@ import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.session.Role;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.wire.EngineHost;
-import io.lockstep.statemachine.wire.HashGuard;
+import io.lockstep.testkit.EngineDriver;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -38,10 +32,8 @@ final class TradesCell implements Replica, Desk {
 
     private final CellHistory history = new CellHistory(SOURCE);
     private final AcceptingVenue venue = new AcceptingVenue();
-    private final EngineHost host =
-            new EngineHost(Strategies::create, this::onOutput, new HashGuard(-1), (_, _, _) -> {});
-    private final EventDecoder decoder = new EventDecoder(host, history);
-    private final EngineLog log;
+    private final EngineDriver log = new EngineDriver(Strategies::create, this::onOutput);
+    private final EventDecoder decoder = new EventDecoder(log.host(), history);
     private final EngineSetup setup;
     private final int shards;
     private long sequence;
@@ -49,9 +41,7 @@ final class TradesCell implements Replica, Desk {
     /** Each open trade has its own shard and a stop. */
     TradesCell(int open, int closed) throws IOException {
         shards = open;
-        host.onNewTerm(0, Levels.NEWEST);
-        log = new EngineLog(host);
-        log.advance(ProcessClock.epochNs() - log.timeNs());
+        EngineSetup.connectRoles(log.start(Levels.NEWEST)).at(ProcessClock.epochNs());
         setup = new EngineSetup(log);
         setup.open(open);
         quote();
@@ -63,7 +53,7 @@ final class TradesCell implements Replica, Desk {
             trade(shard, Side.BUY);
             send(
                     Role.OPERATOR,
-                    log.begin(Role.OPERATOR, new TradeStopSetEncoder())
+                    log.begin(new TradeStopSetEncoder())
                             .shardId(shard)
                             .strategyId(SyntheticOrder.NO_STRATEGY)
                             .stopTicks(EngineSetup.MID_TICKS * 9 / 10));
@@ -84,9 +74,7 @@ final class TradesCell implements Replica, Desk {
     }
 
     private void trade(int shard, Side side) {
-        final SubmitOrdersEncoder order = log.begin(Role.OPERATOR, new SubmitOrdersEncoder());
-        PlainOrder.encode(order, shard, side, OrderType.MARKET, TimeInForce.IOC, 0, LOTS);
-        send(Role.OPERATOR, order);
+        send(Role.OPERATOR, log.marketOrder(shard, side, LOTS));
         venue.ignoreAll();
         send(
                 Role.GATEWAY,
@@ -111,14 +99,8 @@ final class TradesCell implements Replica, Desk {
         for (int id = 0; id < shards; id++) {
             send(
                     Role.FEED,
-                    log.begin(Role.FEED, new BestQuoteEncoder())
-                            .instrumentId(id)
-                            .receiveTimeNs(log.timeNs())
-                            .venueSequence(sequence + 1)
-                            .bidTicks(EngineSetup.MID_TICKS - 1)
-                            .bidLots(LOTS)
-                            .askTicks(EngineSetup.MID_TICKS + 1)
-                            .askLots(LOTS));
+                    log.quote(id, sequence + 1, EngineSetup.MID_TICKS - 1, EngineSetup.MID_TICKS + 1, LOTS)
+                            .receiveTimeNs(log.timeNs()));
         }
     }
 
@@ -128,7 +110,7 @@ final class TradesCell implements Replica, Desk {
 
     @Override
     public synchronized <T extends @Nullable Object> T ask(Function<EngineHost, T> question) {
-        return question.apply(host);
+        return question.apply(log.host());
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.lockstep.codecs.outbox.PlaceOrderDecoder;
 import io.lockstep.codecs.outbox.ProposalRejectedDecoder;
 import io.lockstep.statemachine.engine.session.Role;
 import io.lockstep.statemachine.wire.OutputSink;
+import io.lockstep.testkit.InputLog;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongArrayList;
 

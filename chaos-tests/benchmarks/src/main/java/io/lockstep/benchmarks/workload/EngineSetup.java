@@ -1,30 +1,17 @@
 package io.lockstep.benchmarks.workload;
 
-import io.lockstep.codecs.PlainInstrument;
-import io.lockstep.codecs.PlainOrder;
-import io.lockstep.codecs.log.FeedState;
-import io.lockstep.codecs.log.FeedStatusEncoder;
-import io.lockstep.codecs.log.InstrumentDefinedEncoder;
+import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.LeaseRenewEncoder;
-import io.lockstep.codecs.log.LeaseRequestEncoder;
 import io.lockstep.codecs.log.LimitSetEncoder;
-import io.lockstep.codecs.log.OrderType;
-import io.lockstep.codecs.log.PositionSide;
 import io.lockstep.codecs.log.RiskLimit;
-import io.lockstep.codecs.log.RiskLimitSetEncoder;
-import io.lockstep.codecs.log.RiskLimitsSetEncoder;
-import io.lockstep.codecs.log.Scope;
-import io.lockstep.codecs.log.ShardDefinedEncoder;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.log.StrategyAction;
-import io.lockstep.codecs.log.StrategyCommandEncoder;
-import io.lockstep.codecs.log.StrategyDefinedEncoder;
-import io.lockstep.codecs.log.StrategyParameterSetEncoder;
-import io.lockstep.codecs.log.SubmitOrdersEncoder;
-import io.lockstep.codecs.log.TimeInForce;
 import io.lockstep.statemachine.engine.Limit;
 import io.lockstep.statemachine.engine.session.Role;
+import io.lockstep.testkit.EngineDriver;
+import io.lockstep.testkit.InputLog;
 import java.io.IOException;
+import java.util.EnumSet;
 
 /** Sets a benchmark's engine up, through the log: instruments with a shard each, limits, leases, strategies. */
 public final class EngineSetup {
@@ -35,7 +22,7 @@ public final class EngineSetup {
     public static final int ACCOUNTS = 2;
 
     private static final int GATEWAY_ID = 7;
-    private static final int NO_SHARD = 65_535;
+    private static final int ENTRY_LENGTH = 128;
     private static final long MUCH = Long.MAX_VALUE / 8;
     private static final long SECOND_NS = 1_000_000_000;
 
@@ -46,6 +33,19 @@ public final class EngineSetup {
 
     public EngineSetup(InputLog log) {
         this.log = log;
+    }
+
+    /** Connects a source for each role, with the id {@link #session}. */
+    public static EngineDriver connectRoles(EngineDriver log) {
+        log.entryLength(ENTRY_LENGTH);
+        for (final Role role : EnumSet.complementOf(EnumSet.of(Role.BOT))) {
+            log.connect(session(role), role + ":bench", 1);
+        }
+        return log;
+    }
+
+    public static int session(Role role) {
+        return role.ordinal() + 1;
     }
 
     /** Instruments with live feeds, and a shard of the same number for each, which the gateway may act for. */
@@ -69,35 +69,21 @@ public final class EngineSetup {
     }
 
     private void instrument(int id) {
-        log.send(
-                Role.FEED,
-                PlainInstrument.encode(log.begin(Role.FEED, new InstrumentDefinedEncoder()), id, "BASE" + id, MUCH));
-        log.send(
-                Role.FEED,
-                log.begin(Role.FEED, new FeedStatusEncoder()).instrumentId(id).state(FeedState.SYNCED));
+        log.send(Role.FEED, log.instrument(id, InstrumentKind.SPOT, "BASE" + id, MUCH));
+        log.send(Role.FEED, log.feedSynced(id));
     }
 
     /** With limits that never stop an ordinary order. */
     private void shard(int id, int account) {
+        log.send(Role.OPERATOR, log.shard(id, account));
         log.send(
                 Role.OPERATOR,
-                log.begin(Role.OPERATOR, new ShardDefinedEncoder())
-                        .shardId(id)
-                        .accountId(account)
-                        .instrumentId(id)
-                        .positionSide(PositionSide.NET));
-        log.send(
-                Role.OPERATOR,
-                log.begin(Role.OPERATOR, new RiskLimitsSetEncoder())
-                        .shardId(id)
+                log.shardLimits(id, 50_000, 10 * SECOND_NS)
                         .maxOrderLots(MUCH)
                         .maxOrderNotionalUnits(MUCH)
-                        .priceCollarPpm(50_000)
                         .maxPositionLots(MUCH)
                         .maxOrdersPerWindow(1_000)
-                        .windowNs(SECOND_NS / 100)
-                        .staleAfterNs(10 * SECOND_NS)
-                        .placeWithinNs(10 * SECOND_NS));
+                        .windowNs(SECOND_NS / 100));
     }
 
     /** A limit of the whole cell that is checked, and never reached. */
@@ -106,12 +92,7 @@ public final class EngineSetup {
     }
 
     public void cellLimit(RiskLimit limit, long value) {
-        log.send(
-                Role.OPERATOR,
-                log.begin(Role.OPERATOR, new RiskLimitSetEncoder())
-                        .scopeKind(Scope.TOTAL)
-                        .limitKind(limit)
-                        .value(value));
+        log.send(Role.OPERATOR, log.cellLimit(limit, value));
     }
 
     /** Raises the engine's capacity, where that is needed. */
@@ -128,25 +109,13 @@ public final class EngineSetup {
     /** One that is far from the market; its number decides side and size. */
     public void restingOrder(int shard, int number) {
         final boolean isBuy = number % 2 == 0;
-        final SubmitOrdersEncoder order = log.begin(Role.OPERATOR, new SubmitOrdersEncoder());
-        PlainOrder.encode(
-                order,
-                shard,
-                isBuy ? Side.BUY : Side.SELL,
-                OrderType.LIMIT,
-                TimeInForce.GTC,
-                MID_TICKS + (isBuy ? -1_000 : 1_000),
-                1 + number % 1_000);
-        log.send(Role.OPERATOR, order);
+        final long priceTicks = MID_TICKS + (isBuy ? -1_000 : 1_000);
+        log.send(Role.OPERATOR, log.limitOrder(shard, isBuy ? Side.BUY : Side.SELL, priceTicks, 1 + number % 1_000));
     }
 
     private void lease() {
         for (int account = 0; account < ACCOUNTS; account++) {
-            log.send(
-                    Role.GATEWAY,
-                    log.begin(Role.GATEWAY, new LeaseRequestEncoder())
-                            .accountId(account)
-                            .gatewayId(GATEWAY_ID));
+            log.send(Role.GATEWAY, log.leaseRequest(account).gatewayId(GATEWAY_ID));
         }
     }
 
@@ -161,31 +130,15 @@ public final class EngineSetup {
 
     /** A strategy on a shard, stopped. */
     public void strategy(int id, int shard, String kind) {
-        log.send(
-                Role.OPERATOR,
-                log.begin(Role.OPERATOR, new StrategyDefinedEncoder())
-                        .strategyId(id)
-                        .kind(kind)
-                        .name(kind + "-" + id)
-                        .shardId(shard)
-                        .otherShardId(NO_SHARD));
+        log.send(Role.OPERATOR, log.strategy(id, kind, kind + "-" + id).shardId(shard));
     }
 
     public void set(int strategy, String parameter, long value) {
-        log.send(
-                Role.OPERATOR,
-                log.begin(Role.OPERATOR, new StrategyParameterSetEncoder())
-                        .strategyId(strategy)
-                        .parameter(parameter)
-                        .value(value));
+        log.send(Role.OPERATOR, log.parameter(strategy, parameter, value));
     }
 
     public void start(int strategy) {
-        log.send(
-                Role.OPERATOR,
-                log.begin(Role.OPERATOR, new StrategyCommandEncoder())
-                        .strategyId(strategy)
-                        .action(StrategyAction.START));
+        log.send(Role.OPERATOR, log.command(strategy, StrategyAction.START));
     }
 
     /**

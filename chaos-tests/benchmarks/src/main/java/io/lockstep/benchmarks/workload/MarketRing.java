@@ -6,6 +6,7 @@ import io.lockstep.codecs.log.MessageHeaderEncoder;
 import io.lockstep.codecs.log.OriginEncoder;
 import io.lockstep.codecs.log.TradeEncoder;
 import io.lockstep.statemachine.engine.session.Role;
+import io.lockstep.testkit.EngineDriver;
 import java.nio.ByteOrder;
 import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -18,6 +19,7 @@ import org.agrona.sbe.MessageEncoderFlyweight;
 public final class MarketRing {
     private static final int MESSAGES = 8 * 1024;
     private static final int SLOT = 512;
+    private static final int FEED = EngineSetup.session(Role.FEED);
     private static final int BODY = MessageHeaderEncoder.ENCODED_LENGTH;
     private static final int SEQUENCE = BODY + OriginEncoder.sequenceEncodingOffset();
 
@@ -41,7 +43,7 @@ public final class MarketRing {
                     .schemaId(encoder.sbeSchemaId())
                     .version(encoder.sbeSchemaVersion());
             encoder.wrap(ring, i * SLOT + BODY);
-            origin.wrap(ring, i * SLOT + BODY).sourceId(EngineLog.session(Role.FEED));
+            origin.wrap(ring, i * SLOT + BODY).sourceId(FEED);
             origin.flags().clear();
             market.accept(encoder);
             lengths[i] = BODY + encoder.encodedLength();
@@ -80,12 +82,12 @@ public final class MarketRing {
     }
 
     /** The next message, as the feed's next input. */
-    public void put(EngineLog log) {
+    public void put(EngineDriver log) {
         final int at = next * SLOT;
-        ring.putLong(at + SEQUENCE, log.nextSequence(Role.FEED), ByteOrder.LITTLE_ENDIAN);
+        ring.putLong(at + SEQUENCE, log.nextSequence(FEED), ByteOrder.LITTLE_ENDIAN);
         ring.putLong(at + receiveTimeOffset, log.timeNs(), ByteOrder.LITTLE_ENDIAN);
         ring.putLong(at + venueSequenceOffset, ++venueSequence, ByteOrder.LITTLE_ENDIAN);
-        log.put(Role.FEED, ring, at, lengths[next]);
+        log.put(FEED, ring, at, lengths[next]);
         next = (next + 1) % MESSAGES;
     }
 }

@@ -3,9 +3,10 @@ package io.lockstep.benchmarks.workload;
 import io.lockstep.codecs.log.MessageHeaderEncoder;
 import io.lockstep.codecs.log.OriginEncoder;
 import io.lockstep.statemachine.engine.session.Role;
+import io.lockstep.testkit.EngineDriver;
 import java.nio.ByteOrder;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.sbe.MessageEncoderFlyweight;
 
 /**
  * An input that is encoded once and sent often: only its number, and the fields that differ, are written anew, so that what is measured is
@@ -14,15 +15,15 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class PreparedInput {
     private static final int BODY = MessageHeaderEncoder.ENCODED_LENGTH;
 
-    private final EngineLog log;
-    private final Role role;
+    private final EngineDriver log;
+    private final int source;
     private final UnsafeBuffer message;
 
-    PreparedInput(EngineLog log, Role role, DirectBuffer buffer, int length) {
+    public PreparedInput(EngineDriver log, Role role, MessageEncoderFlyweight encoder) {
         this.log = log;
-        this.role = role;
-        message = new UnsafeBuffer(new byte[length]);
-        message.putBytes(0, buffer, 0, length);
+        source = EngineSetup.session(role);
+        message = EngineDriver.copy(encoder.buffer(), 0, BODY + encoder.encodedLength());
+        new OriginEncoder().wrap(message, BODY).sourceId(source);
     }
 
     /** @param field where the message's encoder says that it is */
@@ -33,7 +34,7 @@ public final class PreparedInput {
 
     /** The role's next input. */
     public void send() {
-        set(OriginEncoder.sequenceEncodingOffset(), log.nextSequence(role));
-        log.put(role, message, 0, message.capacity());
+        set(OriginEncoder.sequenceEncodingOffset(), log.nextSequence(source));
+        log.put(source, message, 0, message.capacity());
     }
 }

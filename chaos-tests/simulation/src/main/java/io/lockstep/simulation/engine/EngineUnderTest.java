@@ -13,16 +13,12 @@ import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
 import io.lockstep.statemachine.recorded.InputRecorder;
-import io.lockstep.statemachine.wire.EngineHost;
-import io.lockstep.statemachine.wire.HashGuard;
 import io.lockstep.statemachine.wire.InputText;
 import io.lockstep.statemachine.wire.LogInputs;
 import io.lockstep.statemachine.wire.Names;
-import io.lockstep.statemachine.wire.SnapshotReader;
-import io.lockstep.statemachine.wire.SnapshotWriter;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import org.agrona.ExpandableArrayBuffer;
+import io.lockstep.testkit.EngineDriver;
+import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** The real engine, from the bytes of an input to the bytes of what it says. */
@@ -34,26 +30,23 @@ final class EngineUnderTest implements ObservedEngine {
     private final InputEncoder encoder = new InputEncoder();
     private final OriginEncoder origin = new OriginEncoder();
     private final @Nullable InputRecorder recorder;
-    private EngineHost host;
+    private final EngineDriver log;
     private LogInputs inputs;
     private InputText text;
-    private long position;
 
     /** @param name and recorder write down what it is given; null is nobody */
     EngineUnderTest(Coverage coverage, String name, @Nullable InputRecorder recorder) {
         this.coverage = coverage;
         this.recorder = recorder;
         answers = new Answers(coverage);
-        host = newHost();
-        inputs = recorder == null ? host : recorder.begin(name, host);
+        log = new EngineDriver(EngineUnderTest::strategy, answers)
+                .checkInvariants()
+                .entryLength(FRAME);
+        inputs = recorder == null ? log.host() : recorder.begin(name, log.host());
         inputs.onNewTerm(0, Levels.NEWEST);
-        text = new InputText(new Names(host.state()));
-        host.attach(coverage);
-    }
-
-    private EngineHost newHost() {
-        return new EngineHost(EngineUnderTest::strategy, answers, new HashGuard(-1), (at, timeNs, hash) -> {})
-                .checkInvariants(true);
+        log.intercept(entry -> entry.applyTo(inputs));
+        text = new InputText(new Names(log.state()));
+        log.host().attach(coverage);
     }
 
     private static @Nullable Strategy strategy(String kind, StrategyContext context) {
@@ -62,33 +55,21 @@ final class EngineUnderTest implements ObservedEngine {
 
     /** Goes on with an engine that knows what a snapshot of this one holds. */
     private void restore() {
-        final EngineHost after = newHost();
-        final SnapshotReader reader = new SnapshotReader(after);
-        SnapshotWriter.write(host, true, reader::read);
-        if (!reader.isComplete()
-                || after.hash() != host.hash()
-                || !snapshot(after).equals(snapshot(host))) {
+        final long hash = log.host().hash();
+        final List<UnsafeBuffer> snapshot = log.snapshot();
+        log.restore(snapshot);
+        if (log.host().hash() != hash || !log.snapshot().equals(snapshot)) {
             throw new IllegalStateException("the engine restored from a snapshot differs from the original");
         }
-        host = after;
-        inputs = recorder == null ? host : recorder.continueWith(host);
-        text = new InputText(new Names(host.state()));
-        host.attach(coverage);
-    }
-
-    private static ByteBuffer snapshot(EngineHost of) {
-        final ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();
-        final int[] length = {0};
-        SnapshotWriter.write(of, true, (buffer, offset, more) -> {
-            bytes.putBytes(length[0], buffer, offset, more);
-            length[0] += more;
-        });
-        return ByteBuffer.wrap(bytes.byteArray(), 0, length[0]);
+        log.nextPosition(); // each event takes a position, as in the recorded logs
+        inputs = recorder == null ? log.host() : recorder.continueWith(log.host());
+        text = new InputText(new Names(log.state()));
+        log.host().attach(coverage);
     }
 
     @Override
     public EngineState state() {
-        return host.state();
+        return log.state();
     }
 
     @Override
@@ -99,38 +80,26 @@ final class EngineUnderTest implements ObservedEngine {
     /** One event at its time. @return why it was not carried out, or NONE */
     RejectReason apply(long timeNs, Event event) {
         answers.begin();
-        position += FRAME;
+        log.at(timeNs);
         switch (event) {
-            case Event.Restored restored -> restore();
-            case Event.Tick tick -> inputs.onTimer(position, timeNs);
-            case Event.Opened opened ->
-                inputs.onSessionOpened(
-                        position,
-                        timeNs,
-                        opened.session(),
-                        (opened.role() + ":" + opened.person()).getBytes(StandardCharsets.US_ASCII));
-            case Event.Closed closed -> inputs.onSessionClosed(position, timeNs, closed.session());
-            case Event.Hello hello -> {
-                final SourceHelloEncoder message = encoder.begin(new SourceHelloEncoder())
-                        .sourceId(hello.source())
-                        .writerId(hello.writer());
-                final int length = InputEncoder.HEADER + message.encodedLength();
-                inputs.onMessage(position, timeNs, hello.session(), encoder.buffer(), 0, length);
-            }
-            case Event.Disk disk -> {
-                final DiskReportEncoder message = encoder.begin(new DiskReportEncoder())
-                        .memberId(disk.member())
-                        .space((short) disk.space().ordinal());
-                final int length = InputEncoder.HEADER + message.encodedLength();
-                inputs.onMessage(position, timeNs, disk.session(), encoder.buffer(), 0, length);
-            }
-            case Event.LogLoss loss -> {
-                final int length = InputEncoder.HEADER
-                        + encoder.begin(new LogLossReportEncoder()).encodedLength();
-                inputs.onMessage(position, timeNs, loss.session(), encoder.buffer(), 0, length);
-            }
-            case Event.Said said ->
-                inputs.onMessage(position, timeNs, said.session(), encoder.buffer(), 0, encode(said));
+            case Event.Restored _ -> restore();
+            case Event.Tick _ -> log.tick();
+            case Event.Opened opened -> log.openSession(opened.session(), opened.role() + ":" + opened.person());
+            case Event.Closed closed -> log.closeSession(closed.session());
+            case Event.Hello hello ->
+                log.put(
+                        hello.session(),
+                        log.begin(new SourceHelloEncoder())
+                                .sourceId(hello.source())
+                                .writerId(hello.writer()));
+            case Event.Disk disk ->
+                log.put(
+                        disk.session(),
+                        log.begin(new DiskReportEncoder())
+                                .memberId(disk.member())
+                                .space((short) disk.space().ordinal()));
+            case Event.LogLoss loss -> log.put(loss.session(), log.begin(new LogLossReportEncoder()));
+            case Event.Said said -> log.put(said.session(), encoder.buffer(), 0, encode(said));
         }
         return answers.reason();
     }

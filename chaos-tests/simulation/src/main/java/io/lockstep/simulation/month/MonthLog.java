@@ -1,7 +1,6 @@
 package io.lockstep.simulation.month;
 
 import io.lockstep.codecs.log.LogLossReportEncoder;
-import io.lockstep.codecs.log.MessageHeaderEncoder;
 import io.lockstep.codecs.outbox.RejectReason;
 import io.lockstep.commands.cell.EngineQueries;
 import io.lockstep.commands.input.LogInput;
@@ -11,15 +10,11 @@ import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.wire.EngineHost;
-import io.lockstep.statemachine.wire.HashGuard;
 import io.lockstep.statemachine.wire.Names;
 import io.lockstep.statemachine.wire.OutputText;
-import io.lockstep.statemachine.wire.SnapshotReader;
-import io.lockstep.statemachine.wire.SnapshotWriter;
-import java.nio.charset.StandardCharsets;
+import io.lockstep.testkit.EngineDriver;
 import java.time.Instant;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,16 +33,16 @@ public final class MonthLog implements EngineQueries.EngineReader {
     /** One process's connection. */
     public final class Session {
         public final LogWriter writer;
-        private final long id = ++lastSessionId;
+        private final long id;
         private final Queue<DirectBuffer> inbox = new ArrayDeque<>();
         private RejectReason rejection = RejectReason.NONE;
 
         private Session(String principal, int source) {
+            id = log().openSession(principal);
             writer = principal.startsWith("OPERATOR")
                     ? new LogWriter(source, id, WINDOW, (_, reason, _) -> rejection = reason)
                     : new LogWriter(source, id, WINDOW);
             sessions.put(id, this);
-            host.onSessionOpened(++position, leaderNs(), id, principal.getBytes(StandardCharsets.US_ASCII));
             writer.onSessionOpened(time.nowNs());
             flush();
         }
@@ -77,14 +72,14 @@ public final class MonthLog implements EngineQueries.EngineReader {
             if (!hasLeader()) {
                 return false;
             }
-            host.onMessage(++position, leaderNs(), id, buffer, offset, length);
-            RestoreSamples.requireNoDifference(host, strategies, INPUTS_PER_RESTORE);
+            log().put(id, buffer, offset, length);
+            RestoreSamples.requireNoDifference(driver.host(), strategies, INPUTS_PER_RESTORE);
             return true;
         }
 
         void close() {
             sessions.remove(id);
-            host.onSessionClosed(++position, leaderNs(), id);
+            log().closeSession(id);
         }
     }
 
@@ -92,9 +87,7 @@ public final class MonthLog implements EngineQueries.EngineReader {
     private final @Nullable Consumer<String> story;
     private final Map<Long, Session> sessions = new HashMap<>();
     private final StrategyFactory strategies;
-    private EngineHost host;
-    private long position;
-    private long lastSessionId;
+    private final EngineDriver driver;
     private long clockErrorNs;
     /** When the election ends; 0 if there is none. */
     private long electedNs;
@@ -103,12 +96,7 @@ public final class MonthLog implements EngineQueries.EngineReader {
         this.strategies = strategies;
         this.time = time;
         this.story = story;
-        host = newHost();
-        host.onNewTerm(0, level);
-    }
-
-    private EngineHost newHost() {
-        return new EngineHost(strategies, this::onOutput, new HashGuard(-1), (_, _, _) -> {}).checkInvariants(true);
+        driver = new EngineDriver(strategies, this::onOutput).checkInvariants().start(level);
     }
 
     public Session open(String principal, int source) {
@@ -116,7 +104,7 @@ public final class MonthLog implements EngineQueries.EngineReader {
     }
 
     public EngineState state() {
-        return host.state();
+        return driver.state();
     }
 
     public void tick() {
@@ -125,8 +113,8 @@ public final class MonthLog implements EngineQueries.EngineReader {
             sessions.values().forEach(session -> session.writer.onNewLeader(time.nowNs()));
         }
         if (hasLeader()) {
-            host.onTimer(++position, leaderNs());
-            RestoreSamples.requireNoDifference(host, strategies, INPUTS_PER_RESTORE);
+            log().tick();
+            RestoreSamples.requireNoDifference(driver.host(), strategies, INPUTS_PER_RESTORE);
         }
     }
 
@@ -135,8 +123,9 @@ public final class MonthLog implements EngineQueries.EngineReader {
         clockErrorNs = durationNs;
     }
 
-    private long leaderNs() {
-        return time.nowNs() + clockErrorNs;
+    /** The driver, at the time of the leader's clock. */
+    private EngineDriver log() {
+        return driver.at(time.nowNs() + clockErrorNs);
     }
 
     public boolean hasLeader() {
@@ -151,37 +140,21 @@ public final class MonthLog implements EngineQueries.EngineReader {
     }
 
     public List<UnsafeBuffer> backUp() {
-        final List<UnsafeBuffer> rows = new ArrayList<>();
-        SnapshotWriter.write(host, false, (buffer, offset, length) -> {
-            rows.add(new UnsafeBuffer(new byte[length]));
-            rows.getLast().putBytes(0, buffer, offset, length);
-        });
-        return rows;
+        return driver.snapshot();
     }
 
     /** All sessions end, and a member reports the loss. */
     public void restore(List<UnsafeBuffer> backup) {
         sessions.clear();
-        host = newHost();
-        final SnapshotReader reader = new SnapshotReader(host);
-        backup.forEach(row -> reader.read(row, 0, row.capacity()));
-        for (long id = 1; id <= lastSessionId; id++) {
-            host.onSessionClosed(++position, leaderNs(), id);
+        driver.restore(backup);
+        for (long id = 1; id <= driver.lastSessionId(); id++) {
+            log().closeSession(id);
         }
-        final UnsafeBuffer report =
-                new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + LogLossReportEncoder.BLOCK_LENGTH]);
-        new LogLossReportEncoder()
-                .wrapAndApplyHeader(report, 0, new MessageHeaderEncoder())
-                .memberId(0);
-        host.onSessionOpened(
-                ++position, leaderNs(), ++lastSessionId, "MEMBER:member-0".getBytes(StandardCharsets.US_ASCII));
-        host.onMessage(++position, leaderNs(), lastSessionId, report, 0, report.capacity());
+        driver.put(log().openSession("MEMBER:member-0"), driver.begin(new LogLossReportEncoder()));
     }
 
     void restartFromSnapshot() {
-        final EngineHost restored = newHost();
-        SnapshotWriter.write(host, false, new SnapshotReader(restored)::read);
-        host = restored;
+        driver.restart();
     }
 
     public void note(String text) {
@@ -193,9 +166,7 @@ public final class MonthLog implements EngineQueries.EngineReader {
     private void onOutput(long sessionId, DirectBuffer buffer, int offset, int length) {
         final Session session = sessions.get(sessionId);
         if (session != null) {
-            final byte[] copy = new byte[length];
-            buffer.getBytes(offset, copy);
-            session.inbox.add(new UnsafeBuffer(copy));
+            session.inbox.add(EngineDriver.copy(buffer, offset, length));
         } else if (story != null) {
             note("  " + new OutputText(new Names(state())).of(buffer, offset).text());
         }
@@ -203,6 +174,6 @@ public final class MonthLog implements EngineQueries.EngineReader {
 
     @Override
     public <T extends @Nullable Object> T ask(Function<EngineHost, T> query) {
-        return query.apply(host);
+        return query.apply(driver.host());
     }
 }

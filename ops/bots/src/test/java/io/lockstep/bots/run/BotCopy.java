@@ -2,7 +2,11 @@ package io.lockstep.bots.run;
 
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.python.BotProcess;
+import io.lockstep.statemachine.engine.Levels;
+import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.wire.EngineHost;
+import io.lockstep.testkit.EngineDriver;
+import io.lockstep.testkit.LoggedInput;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -26,7 +30,9 @@ final class BotCopy implements BotFollower.Host {
     final BotProcess python;
 
     private final Queue<DirectBuffer> responses = new ArrayDeque<>();
-    private final EngineHost replica = TestLog.engine((_, _, _, _) -> {});
+    private final EngineHost replica = new EngineDriver(Strategies::create, (_, _, _, _) -> {})
+            .start(Levels.NEWEST)
+            .host();
     private final TestLog log;
     private final Random random;
     private final int listedLegs;
@@ -60,9 +66,9 @@ final class BotCopy implements BotFollower.Host {
             follower = new BotFollower(python, definition, listedLegs, params, grant.join(), this);
         }
         while (follower != null && replayed < log.entries.size()) {
-            final TestLog.Entry entry = log.entries.get(replayed++);
+            final LoggedInput entry = log.entries.get(replayed++);
             follower.onEntry(replica, entry.position(), entry.timeNs());
-            entry.input().accept(replica);
+            entry.applyTo(replica);
             follower.onApplied(replica);
             follower.onCaughtUp(replica); // a slow replay can run dry after any entry
         }

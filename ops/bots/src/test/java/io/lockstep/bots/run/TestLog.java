@@ -1,43 +1,24 @@
 package io.lockstep.bots.run;
 
-import io.lockstep.codecs.PlainInstrument;
-import io.lockstep.codecs.log.BestQuoteEncoder;
-import io.lockstep.codecs.log.ExecutionKind;
-import io.lockstep.codecs.log.ExecutionReportEncoder;
-import io.lockstep.codecs.log.FeedState;
-import io.lockstep.codecs.log.FeedStatusEncoder;
-import io.lockstep.codecs.log.FillOrigin;
-import io.lockstep.codecs.log.InstrumentDefinedEncoder;
+import static io.lockstep.statemachine.engine.session.Role.FEED;
+import static io.lockstep.statemachine.engine.session.Role.GATEWAY;
+import static io.lockstep.statemachine.engine.session.Role.OPERATOR;
+
 import io.lockstep.codecs.log.InstrumentKind;
-import io.lockstep.codecs.log.LeaseRenewEncoder;
-import io.lockstep.codecs.log.LeaseRequestEncoder;
-import io.lockstep.codecs.log.Liquidity;
-import io.lockstep.codecs.log.MessageHeaderEncoder;
-import io.lockstep.codecs.log.OriginEncoder;
-import io.lockstep.codecs.log.PortfolioDefinedEncoder;
-import io.lockstep.codecs.log.PositionSide;
-import io.lockstep.codecs.log.RiskLimitsSetEncoder;
-import io.lockstep.codecs.log.ShardDefinedEncoder;
 import io.lockstep.codecs.log.Side;
-import io.lockstep.codecs.log.SourceHelloEncoder;
 import io.lockstep.codecs.log.StrategyAction;
-import io.lockstep.codecs.log.StrategyCommandEncoder;
-import io.lockstep.codecs.log.StrategyParameterSetEncoder;
-import io.lockstep.codecs.log.TradeEncoder;
-import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.PlaceOrderDecoder;
 import io.lockstep.codecs.outbox.ProposalRejectedDecoder;
-import io.lockstep.process.log.LogWriter;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.wire.EngineHost;
-import io.lockstep.statemachine.wire.HashGuard;
-import io.lockstep.statemachine.wire.OutputSink;
-import java.nio.charset.StandardCharsets;
+import io.lockstep.testkit.EngineDriver;
+import io.lockstep.testkit.InputLog;
+import io.lockstep.testkit.LoggedInput;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -48,58 +29,32 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
-import org.agrona.sbe.MessageEncoderFlyweight;
 
 /** The log of a cell with one instrument and one bot, and the leader's engine. Without a gateway, it rejects and records every order. */
 final class TestLog {
     static final int BOT = 100;
 
-    private static final long FEED = 1;
-    private static final long OPERATOR = 2;
-    private static final long GATEWAY = 3;
-
-    record Entry(long position, long timeNs, Consumer<EngineHost> input) {}
-
-    final List<Entry> entries = new ArrayList<>();
+    final List<LoggedInput> entries = new ArrayList<>();
 
     /** The lots of each order that has reached the risk checks. */
     final List<Long> orders = new ArrayList<>();
 
-    final EngineHost leader = engine(this::onOutput);
-
+    private final EngineDriver log = new EngineDriver(Strategies::create, this::onOutput).start(Levels.NEWEST);
     private final Map<Long, Consumer<DirectBuffer>> sessions = new HashMap<>();
-    private final Map<Long, Long> sequences = new HashMap<>();
-    private final UnsafeBuffer scratch = new UnsafeBuffer(new byte[LogWriter.MAX_MESSAGE_LENGTH]);
     private final Queue<PlaceOrderDecoder> placed = new ArrayDeque<>();
-    private long lastSession;
-    private long nowNs = TimeUnit.DAYS.toNanos(20_000);
+
+    final EngineHost leader = log.host();
 
     TestLog() {
-        for (final String principal : List.of("FEED:feed", "OPERATOR:operator", "GATEWAY:gateway")) {
-            final long session = open(principal, _ -> {});
-            final SourceHelloEncoder hello =
-                    begin(new SourceHelloEncoder()).sourceId((int) session).writerId(session);
-            append(session, scratch, MessageHeaderEncoder.ENCODED_LENGTH + hello.encodedLength());
-        }
-        send(
-                FEED,
-                PlainInstrument.encode(begin(new InstrumentDefinedEncoder()), 0, "BTC", 1_000_000)
-                        .symbol("BTCUSDT"));
-        send(OPERATOR, begin(new ShardDefinedEncoder()).positionSide(PositionSide.NET));
-        final PortfolioDefinedEncoder bot = begin(new PortfolioDefinedEncoder())
-                .strategyId(BOT)
-                .kind("bot:")
-                .name("test");
-        bot.shardsCount(1).next().shardId(0);
-        send(OPERATOR, bot);
-    }
-
-    static EngineHost engine(OutputSink outputs) {
-        final EngineHost engine = new EngineHost(Strategies::create, outputs, new HashGuard(-1), (_, _, _) -> {});
-        engine.onNewTerm(0, Levels.NEWEST);
-        return engine;
+        log.at(TimeUnit.DAYS.toNanos(20_000)).entryLength(64).intercept(entry -> {
+            entries.add(entry);
+            entry.applyTo(leader);
+        });
+        log.connect("FEED:feed", "OPERATOR:operator", "GATEWAY:gateway");
+        define(0, InstrumentKind.SPOT, "BTC");
+        log.send(OPERATOR, log.portfolio(BOT, "bot:", "test", 0));
     }
 
     private void onOutput(long session, DirectBuffer buffer, int offset, int length) {
@@ -111,195 +66,95 @@ final class TestLog {
         }
         if (header.templateId() == PlaceOrderDecoder.TEMPLATE_ID) {
             placed.add(new PlaceOrderDecoder()
-                    .wrapAndApplyHeader(copy(buffer, offset, length), 0, new MessageHeaderDecoder()));
+                    .wrapAndApplyHeader(EngineDriver.copy(buffer, offset, length), 0, new MessageHeaderDecoder()));
         }
-        sessions.getOrDefault(session, _ -> {}).accept(copy(buffer, offset, length));
-    }
-
-    private static DirectBuffer copy(DirectBuffer buffer, int offset, int length) {
-        final byte[] bytes = new byte[length];
-        buffer.getBytes(offset, bytes);
-        return new UnsafeBuffer(bytes);
-    }
-
-    private interface Input {
-        void apply(EngineHost engine, long position, long timeNs);
-    }
-
-    private void add(Input input) {
-        final long position = 64L * (entries.size() + 1);
-        final long timeNs = nowNs;
-        entries.add(new Entry(position, timeNs, engine -> input.apply(engine, position, timeNs)));
-        entries.getLast().input().accept(leader);
+        sessions.getOrDefault(session, _ -> {}).accept(EngineDriver.copy(buffer, offset, length));
     }
 
     long open(String principal, Consumer<DirectBuffer> responses) {
-        final long session = ++lastSession;
+        final long session = log.openSession(principal);
         sessions.put(session, responses);
-        add((engine, position, timeNs) ->
-                engine.onSessionOpened(position, timeNs, session, principal.getBytes(StandardCharsets.US_ASCII)));
         return session;
     }
 
     void close(long session) {
-        add((engine, position, timeNs) -> engine.onSessionClosed(position, timeNs, session));
+        log.closeSession(session);
     }
 
     void append(long session, DirectBuffer message, int length) {
-        final DirectBuffer copy = copy(message, 0, length);
-        add((engine, position, timeNs) -> engine.onMessage(position, timeNs, session, copy, 0, length));
+        log.put(session, message, 0, length);
     }
 
-    private <E extends MessageEncoderFlyweight> E begin(E encoder) {
-        scratch.setMemory(0, scratch.capacity(), (byte) 0);
-        new MessageHeaderEncoder()
-                .wrap(scratch, 0)
-                .blockLength(encoder.sbeBlockLength())
-                .templateId(encoder.sbeTemplateId())
-                .schemaId(encoder.sbeSchemaId())
-                .version(encoder.sbeSchemaVersion());
-        encoder.wrap(scratch, MessageHeaderEncoder.ENCODED_LENGTH);
-        return encoder;
-    }
-
-    private void send(long session, MessageEncoderFlyweight encoder) {
-        new OriginEncoder()
-                .wrap(scratch, MessageHeaderEncoder.ENCODED_LENGTH)
-                .sourceId((int) session)
-                .sequence(sequences.merge(session, 1L, Long::sum));
-        append(session, scratch, MessageHeaderEncoder.ENCODED_LENGTH + encoder.encodedLength());
+    private void define(int id, InstrumentKind kind, String baseAsset) {
+        log.send(FEED, log.instrument(id, kind, baseAsset, 1_000_000).symbol(baseAsset + "USDT"));
+        log.send(OPERATOR, log.shard(id, 0));
     }
 
     /** Gives the bot bars of a second on BTC and ETH, and limits that let it trade. */
     void defineTwoPairs() {
-        send(
-                FEED,
-                PlainInstrument.encode(begin(new InstrumentDefinedEncoder()), 1, "ETH", 1_000_000)
-                        .symbol("ETHUSDT"));
-        addSecondShard();
+        addSecondShard(InstrumentKind.SPOT, "ETH");
     }
 
     /** The same, with BTC's perpetual in place of ETH. */
     void defineSpotAndPerpetual() {
-        send(
-                FEED,
-                PlainInstrument.encode(begin(new InstrumentDefinedEncoder()), 1, "BTC", 1_000_000)
-                        .symbol("BTCUSDT")
-                        .venue(Venue.BINANCE_USDM)
-                        .kind(InstrumentKind.LINEAR_PERPETUAL));
-        addSecondShard();
+        addSecondShard(InstrumentKind.LINEAR_PERPETUAL, "BTC");
     }
 
-    private void addSecondShard() {
-        send(
-                OPERATOR,
-                begin(new ShardDefinedEncoder()).shardId(1).instrumentId(1).positionSide(PositionSide.NET));
-        final long large = 1L << 50;
+    private void addSecondShard(InstrumentKind kind, String baseAsset) {
+        define(1, kind, baseAsset);
         for (int id = 0; id < 2; id++) {
-            send(FEED, begin(new FeedStatusEncoder()).instrumentId(id).state(FeedState.SYNCED));
-            send(
-                    OPERATOR,
-                    begin(new RiskLimitsSetEncoder())
-                            .shardId(id)
-                            .maxOrderLots(large)
-                            .maxOrderNotionalUnits(large)
-                            .maxPositionLots(large)
-                            .maxOrdersPerWindow(100)
-                            .windowNs(1)
-                            .staleAfterNs(large)
-                            .placeWithinNs(large));
+            log.send(FEED, log.feedSynced(id));
+            log.send(OPERATOR, log.shardLimits(id, 0, InputLog.UNLIMITED));
         }
         redefineBot(2);
-        send(
-                OPERATOR,
-                begin(new StrategyParameterSetEncoder())
-                        .strategyId(BOT)
-                        .parameter("capital:dec")
-                        .value(1_000 * 100_000_000L));
+        log.send(OPERATOR, log.parameter(BOT, "capital:dec", 1_000 * 100_000_000L));
     }
 
     void redefineBot(int pairs) {
-        final PortfolioDefinedEncoder bot = begin(new PortfolioDefinedEncoder())
-                .strategyId(BOT)
-                .kind("bot:1s/1")
-                .name("test");
-        final PortfolioDefinedEncoder.ShardsEncoder shards = bot.shardsCount(pairs);
-        for (int id = 0; id < pairs; id++) {
-            shards.next().shardId(id);
-        }
-        send(OPERATOR, bot);
+        log.send(
+                OPERATOR,
+                log.portfolio(BOT, "bot:1s/1", "test", IntStream.range(0, pairs).toArray()));
     }
 
     /** Both pairs trade at this price, at which a gateway fills all orders. */
     void trade(VenueEnvironment environment, long ticks) {
         final Account account = leader.state().accounts().get(0);
-        send(
+        log.send(
                 GATEWAY,
                 account.isLeased()
-                        ? begin(new LeaseRenewEncoder()).epoch(account.epoch()).environment(environment)
-                        : begin(new LeaseRequestEncoder()).gatewayId(1).environment(environment));
+                        ? log.leaseRenewal(0, account.epoch()).environment(environment)
+                        : log.leaseRequest(0).environment(environment));
         for (int id = 0; id < 2; id++) {
-            send(
-                    FEED,
-                    begin(new BestQuoteEncoder())
-                            .instrumentId(id)
-                            .venueSequence(entries.size())
-                            .bidTicks(ticks - 1)
-                            .bidLots(1)
-                            .askTicks(ticks + 1)
-                            .askLots(1));
-            send(
-                    FEED,
-                    begin(new TradeEncoder())
-                            .instrumentId(id)
-                            .tradeId(entries.size())
-                            .aggressor(Side.BUY)
-                            .priceTicks(ticks)
-                            .quantityLots(1));
+            log.send(FEED, log.quote(id, entries.size(), ticks - 1, ticks + 1, 1));
+            log.send(FEED, log.trade(id, entries.size(), Side.BUY, ticks, 1));
         }
         for (PlaceOrderDecoder order = placed.poll(); order != null; order = placed.poll()) {
-            send(
+            final Side side = Side.valueOf(order.side().name());
+            log.send(
                     GATEWAY,
-                    begin(new ExecutionReportEncoder())
-                            .shardId(order.shardId())
-                            .orderId(order.orderId())
-                            .attempt(order.attempt())
-                            .kind(ExecutionKind.FILL)
-                            .side(Side.valueOf(order.side().name()))
-                            .liquidity(Liquidity.TAKER)
-                            .fillOrigin(FillOrigin.ORDER)
-                            .tradeId(entries.size())
-                            .priceTicks(ticks)
-                            .quantityLots(order.quantityLots()));
+                    log.fill(order.shardId(), order.orderId(), side, entries.size(), ticks, order.quantityLots())
+                            .attempt(order.attempt()));
         }
     }
 
     void startBot() {
-        send(OPERATOR, begin(new StrategyCommandEncoder()).strategyId(BOT).action(StrategyAction.START));
+        log.send(OPERATOR, log.command(BOT, StrategyAction.START));
     }
 
     void stopBot() {
-        send(OPERATOR, begin(new StrategyCommandEncoder()).strategyId(BOT).action(StrategyAction.STOP));
+        log.send(OPERATOR, log.command(BOT, StrategyAction.STOP));
     }
 
     void quote() {
-        send(
-                FEED,
-                begin(new BestQuoteEncoder())
-                        .venueSequence(entries.size())
-                        .bidTicks(9_900)
-                        .bidLots(1)
-                        .askTicks(10_100)
-                        .askLots(1));
+        log.send(FEED, log.quote(0, entries.size(), 9_900, 10_100, 1));
     }
 
     void advance(Duration by) {
-        nowNs += by.toNanos();
-        add(EngineHost::onTimer);
+        log.advance(by.toNanos()).tick();
     }
 
     long nowNs() {
-        return nowNs;
+        return log.timeNs();
     }
 
     StrategySlot slot() {
