@@ -2,7 +2,7 @@
 
     lockstep_wheels.py FOLDER INSTALLATION
 
-The Linux x64 wheel is built only if the installation has a Java runtime.
+The Linux x64 wheel is built only if the installation has a Java runtime, and needs a JDK in JAVA_HOME.
 """
 
 import base64
@@ -11,10 +11,11 @@ import io
 import os
 import re
 import runpy
+import subprocess
 import sys
 import time
 import zipfile
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 
 if sys.version_info >= (3, 11):
@@ -34,6 +35,7 @@ LIB = f"{ENGINE}/lib-{VERSION}"
 # The engine modules of each extra. ops/launcher/wheel.sh names the extras in its error message.
 EXTRAS = {"connectors": ["connect", "offsite"], "bench": ["benchmarks"]}
 NOTICES = "THIRD-PARTY-NOTICES.txt"
+MANIFEST = "META-INF/MANIFEST.MF"
 MAX_BYTES = 100_000_000  # PyPI's default limit is 100 MiB
 OLDEST_ZIP_TIME = 315_532_800
 OLDEST_MANYLINUX = 17
@@ -70,14 +72,39 @@ def engine_files(installation: Path, has_runtime: bool = False) -> Files:
     return files | {f"{ENGINE}/wheel": f"{VERSION} {digest.hexdigest()} {'runtime' if has_runtime else ''}\n"}
 
 
-def for_linux_x64(jar: Path) -> bytes:
-    """The jar of zstd-jni without the native libraries of other platforms, which take 6 MB of the size limit."""
-    trimmed = io.BytesIO()
-    with zipfile.ZipFile(jar) as source, zipfile.ZipFile(trimmed, "w") as target:
+def trimmed(jar: Path, is_kept: Callable[[str], object]) -> bytes:
+    """The jar's selected entries, and its manifest without the digests of a signature."""
+    result = io.BytesIO()
+    with zipfile.ZipFile(jar) as source, zipfile.ZipFile(result, "w") as target:
+        target.writestr(source.getinfo(MANIFEST), re.split(rb"(?m)^Name: ", source.read(MANIFEST))[0])
         for entry in source.infolist():
-            if "libzstd-jni" not in entry.filename or entry.filename.startswith("linux/amd64/"):
+            if entry.filename != MANIFEST and is_kept(entry.filename):
                 target.writestr(entry, source.read(entry))
-    return trimmed.getvalue()
+    return result.getvalue()
+
+
+def bouncy_castle_classes(jar: Path, installation: Path) -> set[str]:
+    """The class files that Lockstep's jars refer to, directly or not. For other libraries, the jar is optional."""
+    jdeps = [f"{os.environ['JAVA_HOME']}/bin/jdeps", "--multi-release", "25", "--recursive", "-verbose:class"]
+    own_jars = sorted(map(str, installation.glob(f"lib/**/*-{VERSION}.jar")))
+    references = subprocess.check_output([*jdeps, "-filter:none", "--class-path", str(jar), *own_jars], text=True)
+    names = re.findall(r"-> (?:\d+/)?(org\.bouncycastle\.\S+)", references)  # the number is that of META-INF/versions
+    return {f"{name.replace('.', '/')}.class" for name in names}
+
+
+def trimmed_libraries(installation: Path) -> Files:
+    """The Linux wheel's replacements for three jars. test_linux_wheel.py runs the features that use them."""
+    [zstd] = installation.glob("lib/zstd-jni-*.jar")
+    [snappy] = installation.glob("lib/cell/snappy-java-*.jar")
+    [bouncy_castle] = installation.glob("lib/bcprov-*.jar")
+    classes = bouncy_castle_classes(bouncy_castle, installation)
+    jars = {
+        zstd: trimmed(zstd, lambda name: "libzstd-jni" not in name or name.startswith("linux/amd64/")),
+        snappy: trimmed(snappy, lambda name: "/native/" not in name or "/native/Linux/x86_64/" in name),
+        # This also drops the signature, and the service file that names the JCA provider.
+        bouncy_castle: trimmed(bouncy_castle, lambda name: re.sub(r"^META-INF/versions/\d+/", "", name) in classes),
+    }
+    return {f"{LIB}/{jar.relative_to(installation / 'lib')}": content for jar, content in jars.items()}
 
 
 def extra_files(installation: Path, extra: str) -> Files:
@@ -160,8 +187,7 @@ def release(folder: Path, installation: Path) -> Iterator[Path]:
     info = main_info(has_separate_extras=True) | notices
     yield write(folder, package_files() | engine_files(installation), info)
     if (installation / "runtime").is_dir():
-        files = package_files() | engine_files(installation, has_runtime=True)
-        files |= {f"{LIB}/{jar.name}": for_linux_x64(jar) for jar in installation.glob("lib/zstd-jni-*.jar")}
+        files = package_files() | engine_files(installation, has_runtime=True) | trimmed_libraries(installation)
         yield write(folder, files, info, platform=platform_of(installation / "runtime"))
     for extra in EXTRAS:
         yield write(folder, extra_files(installation, extra), extra_info(extra) | notices, f"{NAME}-{extra}")

@@ -82,14 +82,6 @@ def test_a_git_url_runs_the_bot(user: UserEnvironment) -> None:
     assert "Usage: lockstep connect" in user.run("lockstep", "connect", "--help").stdout
 
 
-def test_the_linux_wheel_has_only_its_own_zstd_library() -> None:
-    with zipfile.ZipFile(packaged("*manylinux*.whl")) as wheel:
-        (name,) = (name for name in wheel.namelist() if "/zstd-jni-" in name)
-        with zipfile.ZipFile(wheel.open(name)) as jar:
-            assert [str(Path(name).parent) for name in jar.namelist() if "libzstd" in name] == ["linux/amd64"]
-            assert "com/github/luben/zstd/Zstd.class" in jar.namelist()
-
-
 def test_no_package_has_a_trust_store() -> None:
     with (
         zipfile.ZipFile(packaged("*manylinux*.whl")) as wheel,

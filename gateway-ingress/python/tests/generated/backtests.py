@@ -107,7 +107,7 @@ def _build_jar(rules: dict[str, dict[str, Any]], folder: Path) -> Path:
     body = f"return switch (symbol) {{ {cases.replace('null', 'Double.NaN')} default -> null; }};"
     (folder / "Rules.java").write_text(f"final class Rules {{ static Generated.Rule of(String symbol) {{ {body} }} }}")
     options = ["-J-XX:TieredStopAtLevel=1", "-cp", ROOT / "state-machine/strategy-api/target/classes", "-d", folder]
-    subprocess.run([_javac(), *options, _HERE / "Generated.java", folder / "Rules.java"], check=True, timeout=180)
+    subprocess.run([javac(), *options, _HERE / "Generated.java", folder / "Rules.java"], check=True, timeout=180)
     with zipfile.ZipFile(folder / "generated.jar", "w") as jar:
         for file in folder.glob("*.class"):
             jar.write(file, file.name)
@@ -115,7 +115,7 @@ def _build_jar(rules: dict[str, dict[str, Any]], folder: Path) -> Path:
 
 
 @cache
-def _javac() -> Path:
+def javac() -> Path:
     """That of the JDK which the launcher finds."""
     environment = os.environ | {"LOCKSTEP_JAVA_OPTIONS": "-XshowSettings:properties -version"}
     process = subprocess.run([engine.launcher(), "--version"], env=environment, capture_output=True, text=True)

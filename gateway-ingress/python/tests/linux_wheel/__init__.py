@@ -1,0 +1,1 @@
+"""What test_linux_wheel.py runs beside the wheel."""
