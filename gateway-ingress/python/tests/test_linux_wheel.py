@@ -32,6 +32,7 @@ from user_environment import UserEnvironment, user_environment
 pytestmark = [pytest.mark.long, pytest.mark.package]
 
 SOURCES = Path(__file__).with_name("linux_wheel")
+LEDGER = "data/paper/venue/venue-ledger.jsonl"
 CANDLES = "BTCUSDT-1h.csv"
 BOT = """\
 from lockstep import Bot
@@ -137,7 +138,7 @@ def cell(installed: UserEnvironment, tmp_path_factory: pytest.TempPathFactory) -
             file.write(SETTINGS.format(home=user.home, cell=cell, **values))
         stack.callback(user.run, "lockstep", "down")
         user.run("lockstep", "up", "--detach")
-        ledger = user.home / "data/paper/venue/venue-ledger.jsonl"
+        ledger = user.home / LEDGER
         wait_for(lambda: ledger.exists() and '"fill"' in ledger.read_text(), 180)
         yield cell
 
@@ -228,6 +229,7 @@ def test_kafka_gets_the_fill_of_an_order_that_is_signed_with_ed25519(cell: Cell)
     fill = json.loads(wait_for(lambda: output(*command.split()), 180, 1).splitlines()[0])
 
     assert (fill["event"], fill["side"]) == ("Fill", "BUY")
+    assert set(re.findall(r'"account":"(.*?)"', (cell.user.home / LEDGER).read_text())) == {"signed"}
 
 
 def test_postgres_gets_the_fill(cell: Cell) -> None:
