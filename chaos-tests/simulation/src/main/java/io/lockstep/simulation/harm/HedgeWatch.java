@@ -83,6 +83,8 @@ final class HedgeWatch {
 
     void onStep(Step step) {
         nearSinceNs.keySet().removeIf(leg -> evidence.side(leg) == 0);
+        // A fill in a price gap can begin near liquidation, and be closed again before the next review.
+        Evidence.filledOrder(step).map(Owner::of).ifPresent(leg -> noteGuard(leg, step.state()));
         step.onInput(
                 new TradeCloseRequestedDecoder(),
                 close -> evidence.pnl().owners().stream()
@@ -167,9 +169,7 @@ final class HedgeWatch {
         }
         final double distance = distance(leg);
         final double guarded = position.get(HedgeSetting.LEAVE_AT_PPM) / 1e6;
-        if (distance < 2 * guarded + 0.01) { // the cell's estimate may be more cautious
-            disturbances.note(leg, state);
-        }
+        noteGuard(leg, state);
         final long nearNs = evidence.nowNs() - nearSinceNs.getOrDefault(leg, evidence.nowNs());
         final boolean isUnseen =
                 !position.isNearLiquidation() && evidence.world().troubles().hasUnreadTransfer(leg.shardId());
@@ -191,6 +191,14 @@ final class HedgeWatch {
                     2 * position.get(HedgeSetting.RETRY_NS) + position.get(HedgeSetting.SLICES) * SLICE_NS,
                     EnumSet.of(Notice.Kind.UNHEDGED, Notice.Kind.HEDGE_WAITS, Notice.Kind.UNPROTECTED),
                     state);
+        }
+    }
+
+    /** The margin guard may close a leg that is this near to its liquidation, because the cell's estimate may be more cautious. */
+    private void noteGuard(Owner leg, EngineState state) {
+        final HedgedPosition position = leg.hedge(state);
+        if (position != null && distance(leg) < 2.0 * position.get(HedgeSetting.LEAVE_AT_PPM) / 1e6 + 0.01) {
+            disturbances.note(leg, state);
         }
     }
 
