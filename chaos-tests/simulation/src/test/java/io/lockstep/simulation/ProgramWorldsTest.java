@@ -48,6 +48,7 @@ final class ProgramWorldsTest {
                 230_404, // near liquidation, the close waited for a hedge that filled a little at a time
                 251_318, // a slice was sent beside a cancelled entry of its owner, and both filled
                 261_238, // a backstop filled a tick strategy's stop, which later slices had outgrown
+                281_580, // a hedged entry was accepted, although the margin guard had to close its fill
                 700_290 // a later withdrawal hid one from a gateway's outage
             })
     void shouldPassAWorldThatOnceFailed(long seed) {

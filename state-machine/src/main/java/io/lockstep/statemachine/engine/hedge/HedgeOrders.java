@@ -101,6 +101,17 @@ final class HedgeOrders {
                 : RejectReason.NONE;
     }
 
+    /** Whether the first leg would be within {@code leaveAtPpm} of its liquidation after its open orders on a side, and some lots more, have filled. */
+    boolean wouldBeNearLiquidation(HedgedPosition position, Side side, long moreLots) {
+        final Shard shard = position.first().shard();
+        final long lots = shard.exposure().workingLots(side) + moreLots;
+        if (!margins.isKnown(shard) || side.sign() * shard.position().lots() + lots <= 0) {
+            return false;
+        }
+        final long distancePpm = margins.liquidationDistanceAfterPpm(shard, side, moreLots);
+        return distancePpm != Money.OVERFLOW && distancePpm < position.get(HedgeSetting.LEAVE_AT_PPM);
+    }
+
     /**
      * Whether the second leg could hedge a trade of the first. It records the obstacle if not.
      *

@@ -41,4 +41,7 @@ interface HedgeRules {
      * @param newLots the first leg's quantity that is being admitted; 0 if its orders are open already
      */
     RejectReason checkHedge(HedgedPosition position, Side side, long lots, long newLots);
+
+    /** Why the owner's own orders may not enlarge the first leg by their open quantity and some lots more; NONE if they may. */
+    RejectReason checkOwnEntry(HedgedPosition position, Side side, long moreLots);
 }

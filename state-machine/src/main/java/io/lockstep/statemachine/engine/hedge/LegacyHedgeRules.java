@@ -95,6 +95,11 @@ final class LegacyHedgeRules implements HedgeRules {
         return orders.checkSlice(position, position.second(), HedgeRole.SLICE, side, lots);
     }
 
+    @Override
+    public RejectReason checkOwnEntry(HedgedPosition position, Side side, long moreLots) {
+        return RejectReason.NONE;
+    }
+
     /** Stores what these rules have inferred as the position's phase. */
     void handOver(HedgedPosition position) {
         position.beginPhases();

@@ -47,11 +47,15 @@ final class OwnOrders implements OrderDesk.HedgeGuard {
         final HedgeLeg first = position.first();
         final long units =
                 first.unitsOf(first.shard().owners().workingLots(position.ownerId(), side)) + first.unitsOf(moreLots);
-        final boolean isCoolingDown = hedges.nowNs() < position.growAtNs && units > -side.sign() * first.units();
+        final boolean enlarges = units > -side.sign() * first.units();
+        final boolean isCoolingDown = enlarges && hedges.nowNs() < position.growAtNs;
         return !position.isLeaving()
                 && !isCoolingDown
                 && !Slicer.awaitsHedge(position, hedges.nowNs())
-                && orders.canHedge(policies.current(), position, side, units, moreLots);
+                && orders.canHedge(policies.current(), position, side, units, moreLots)
+                && (!enlarges
+                        || units == 0
+                        || orders.passes(position, first, policies.current().checkOwnEntry(position, side, moreLots)));
     }
 
     /** Cancels the waiting orders whose fills could not be hedged, or would disturb the engine's own. */

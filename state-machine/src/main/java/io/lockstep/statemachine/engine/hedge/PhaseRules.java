@@ -233,4 +233,12 @@ final class PhaseRules implements HedgeRules {
     public RejectReason checkHedge(HedgedPosition position, Side side, long lots, long newLots) {
         return admission.checkHedge(position, side, lots, newLots);
     }
+
+    /** The margin guard would trade such a fill back at once, at a loss. */
+    @Override
+    public RejectReason checkOwnEntry(HedgedPosition position, Side side, long moreLots) {
+        return orders.wouldBeNearLiquidation(position, side, moreLots)
+                ? RejectReason.LIQUIDATION_DISTANCE
+                : RejectReason.NONE;
+    }
 }
