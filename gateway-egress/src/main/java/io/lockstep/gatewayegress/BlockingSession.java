@@ -64,7 +64,7 @@ public final class BlockingSession implements AutoCloseable, AccountInspector.Cl
         key = account.credentials().load();
         route = config.route().to(config.hosts(account));
 
-        session = new VenueSessions(config, group, mailbox)
+        session = new VenueSessions(config, group, null, mailbox)
                 .open(account, key, WireJournal.NONE, route, new SilentListener());
     }
 

@@ -39,6 +39,7 @@ import io.lockstep.process.status.StatusJson;
 import io.lockstep.process.status.StatusSampler;
 import io.lockstep.process.status.StatusServer;
 import io.lockstep.process.wake.Bell;
+import io.lockstep.process.wake.NettySelector;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -148,14 +149,15 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
         restart.consume();
         shutdownPolicy = () ->
                 restart.consume() || RuntimeWatch.isRestarting() ? GracefulShutdown.Policy.KEEP : config.onShutdown();
-        driver = LoopDriver.launch(runtime, bell);
+        final NettySelector selector = new NettySelector();
+        driver = LoopDriver.launch(runtime, bell.socketSleeper(selector));
         group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
         writer = new LogWriter(config.sourceId(), WriterId.draw(), WINDOW);
         elections = new Elections(config.elections(), config.cell(), config.id());
         recording = driver.driveWhile(() ->
                 new WireRecording(runtime, driver.directory(), config.dataDir(), config.wireJournalMaxBytes(), free));
         added = new AddedAccounts(config, latest, keys);
-        sessions = new VenueSessions(config, group, mailbox);
+        sessions = new VenueSessions(config, group, selector.eventLoop(), mailbox);
         for (AddedAccounts.Added account : secrets.accounts()) {
             accounts.add(open(account));
         }

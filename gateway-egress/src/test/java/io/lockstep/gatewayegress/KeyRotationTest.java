@@ -28,8 +28,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.agrona.concurrent.IdleStrategy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -158,10 +158,9 @@ final class KeyRotationTest {
     private FutureTask<Boolean> run(Callable<WorkLoop.Worker> opener) {
         final FutureTask<Boolean> task = new FutureTask<>(() -> {
             try (WorkLoop.Worker worker = opener.call()) {
+                final IdleStrategy idle = worker.idle();
                 while (running.get()) {
-                    if (worker.poll() == 0) {
-                        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(2));
-                    }
+                    idle.idle(worker.poll());
                 }
             }
             return true;

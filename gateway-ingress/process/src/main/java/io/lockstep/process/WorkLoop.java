@@ -31,7 +31,7 @@ public final class WorkLoop {
             return false;
         }
 
-        /** How it waits when a round found nothing to do. */
+        /** Must be called after every round, because it also selects the worker's sockets. It waits if the round found nothing to do. */
         default IdleStrategy idle() {
             return new BackoffIdleStrategy(10, 20, 1_000, 1_000_000);
         }

@@ -6,6 +6,7 @@ import io.lockstep.process.net.Mailbox;
 import io.lockstep.process.net.RestLink;
 import io.lockstep.process.net.Route;
 import io.lockstep.process.net.WebSocketLink;
+import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.AsciiString;
 import java.net.URI;
@@ -19,6 +20,7 @@ public final class NettyVenueWire implements VenueWire {
     private static final TextFormat NUMBER = new TextFormat("[0-9]{1,18}");
 
     private final EventLoopGroup group;
+    private final @Nullable EventLoop workLoop;
     private final VenueHosts hosts;
     private final Route route;
     private final Mailbox mailbox;
@@ -33,7 +35,19 @@ public final class NettyVenueWire implements VenueWire {
      * @param session what is told
      */
     public NettyVenueWire(EventLoopGroup group, VenueHosts hosts, Route route, Mailbox mailbox, Listener session) {
+        this(group, null, hosts, route, mailbox, session);
+    }
+
+    /** @param workLoop of the mailbox's thread, which takes over each open web socket. REST stays in the group, because its responses can be large */
+    public NettyVenueWire(
+            EventLoopGroup group,
+            @Nullable EventLoop workLoop,
+            VenueHosts hosts,
+            Route route,
+            Mailbox mailbox,
+            Listener session) {
         this.group = group;
+        this.workLoop = workLoop;
         this.hosts = hosts;
         this.route = route;
         this.mailbox = mailbox;
@@ -49,6 +63,9 @@ public final class NettyVenueWire implements VenueWire {
         self[0] = new WebSocketLink(group, base.resolve(path), route, mailbox, new WebSocketLink.Listener() {
             @Override
             public void onOpened() {
+                if (workLoop != null) {
+                    self[0].moveTo(workLoop);
+                }
                 session.onOpened(ProcessClock.epochNs(), channel);
             }
 

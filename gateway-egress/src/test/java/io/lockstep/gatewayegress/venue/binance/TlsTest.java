@@ -14,6 +14,7 @@ import io.lockstep.process.net.Mailbox;
 import io.lockstep.process.net.Route;
 import io.lockstep.process.net.Trust;
 import io.lockstep.process.net.WebSocketLink;
+import io.lockstep.process.wake.NettySelector;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -65,6 +66,7 @@ final class TlsTest {
     private Path directory;
 
     private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+    private final NettySelector selector = new NettySelector();
     private final Mailbox mailbox = new Mailbox(1_024);
 
     @SuppressWarnings("NullAway.Init")
@@ -108,6 +110,7 @@ final class TlsTest {
 
     @AfterEach
     void close() {
+        selector.close();
         server.close().awaitUninterruptibly(2, TimeUnit.SECONDS);
         group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2, TimeUnit.SECONDS);
     }
@@ -172,7 +175,8 @@ final class TlsTest {
         return new BinanceSession(
                 new SessionSettings(Venue.BINANCE_SPOT, 1, PATIENCE_NS, PATIENCE_NS, true, false),
                 VenueKey.unsigned("paper"),
-                session -> new NettyVenueWire(group, hosts, new Route(trust, null), mailbox, session),
+                session -> new NettyVenueWire(
+                        group, selector.eventLoop(), hosts, new Route(trust, null), mailbox, session),
                 WireJournal.NONE,
                 new SilentListener());
     }
@@ -182,7 +186,7 @@ final class TlsTest {
         while (!condition.getAsBoolean() && System.nanoTime() < untilNs) {
             session.onTimer(ProcessClock.epochNs());
             if (mailbox.drain(100) == 0) {
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+                selector.select(TimeUnit.MILLISECONDS.toNanos(1));
             }
         }
         return condition.getAsBoolean();

@@ -28,7 +28,11 @@ public final class LoopDriver implements AutoCloseable {
     }
 
     public static LoopDriver launch(RuntimeDirectory runtime, Bell bell) {
-        final SocketSleeper sleeper = bell.socketSleeper();
+        return launch(runtime, bell.socketSleeper());
+    }
+
+    /** The driver closes the sleeper. */
+    public static LoopDriver launch(RuntimeDirectory runtime, SocketSleeper sleeper) {
         final MediaDriver.Context context = sleeper.listenTo(EmbeddedDriver.context(runtime), PacketCheck.NONE)
                 .threadingMode(ThreadingMode.INVOKER);
         return new LoopDriver(MediaDriver.launch(context), sleeper);

@@ -8,6 +8,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
+import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
@@ -25,6 +26,9 @@ import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
 import io.netty.handler.codec.http.websocketx.WebSocketVersion;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A web socket to a venue, from opening to the end: it is never opened again, its owner makes another. Pings are answered
@@ -56,6 +60,9 @@ public final class WebSocketLink implements AutoCloseable {
     private final Listener listener;
     private final Channel channel;
     private boolean closed;
+
+    /** The operations that wait while the channel has no event loop; null at all other times. */
+    private @Nullable List<Runnable> deferred;
 
     /** Begins to connect to a venue whose certificate, if it has one, this machine trusts. */
     public WebSocketLink(EventLoopGroup group, URI uri, Mailbox mailbox, Listener listener) {
@@ -99,15 +106,40 @@ public final class WebSocketLink implements AutoCloseable {
                 .build();
     }
 
+    /**
+     * Continues an open connection on an event loop that the owner's thread drives, so that a message needs no other thread. Name
+     * resolution and the handshakes are over by then, so they never delay that thread.
+     */
+    public void moveTo(EventLoop ownersLoop) {
+        final List<Runnable> operations = new ArrayList<>();
+        deferred = operations;
+        channel.deregister()
+                .addListener(_ -> mailbox.put(() -> ownersLoop.register(channel).addListener(_ -> {
+                    deferred = null;
+                    operations.forEach(Runnable::run);
+                })));
+    }
+
+    private void whenRegistered(Runnable operation) {
+        if (deferred == null) {
+            operation.run();
+        } else {
+            deferred.add(operation);
+        }
+    }
+
     /** Sends a text; where the connection is gone it is lost, and {@link Listener#onClosed} tells so. */
     public void send(CharSequence text) {
-        channel.writeAndFlush(
-                new TextWebSocketFrame(ByteBufUtil.writeUtf8(ByteBufAllocator.DEFAULT, text)), channel.voidPromise());
+        write(new TextWebSocketFrame(ByteBufUtil.writeUtf8(ByteBufAllocator.DEFAULT, text)));
     }
 
     /** Asks the venue for a sign of life. */
     public void ping() {
-        channel.writeAndFlush(new PingWebSocketFrame(), channel.voidPromise());
+        write(new PingWebSocketFrame());
+    }
+
+    private void write(WebSocketFrame frame) {
+        whenRegistered(() -> channel.writeAndFlush(frame, channel.voidPromise()));
     }
 
     /** Closes it; {@link Listener#onClosed} is told at once, and nothing after it. */
@@ -115,7 +147,7 @@ public final class WebSocketLink implements AutoCloseable {
     public void close() {
         if (!closed) {
             closed = true;
-            channel.close();
+            whenRegistered(channel::close);
             listener.onClosed();
         }
     }

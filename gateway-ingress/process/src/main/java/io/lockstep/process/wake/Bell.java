@@ -37,7 +37,12 @@ public final class Bell {
 
     /** How the thread of a media driver waits: for the others, and for packets. */
     public SocketSleeper socketSleeper() {
-        final SocketSleeper sleeper = new SocketSleeper(this);
+        return socketSleeper(new PlainSelector());
+    }
+
+    /** The sleeper closes the selector. */
+    public SocketSleeper socketSleeper(SocketSelector selector) {
+        final SocketSleeper sleeper = new SocketSleeper(this, selector);
         sleepers.add(sleeper);
         return sleeper;
     }

@@ -13,9 +13,6 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
-import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.nio.TransportPoller;
@@ -26,35 +23,27 @@ import org.jspecify.annotations.Nullable;
  * of them in every turn.
  */
 public final class SocketSleeper extends Sleeper implements AutoCloseable {
-    /** In so many turns with work it looks once which sockets have packets. */
-    private static final int BUSY_TURNS = 8;
-
     static {
         // With more than five sockets, the driver would query a selector of its own twice in every turn.
         System.getProperties().putIfAbsent(TransportPoller.ITERATION_THRESHOLD_PROP_NAME, "256");
     }
 
-    private final Selector selector;
+    private final SocketSelector selector;
     private final Bell bell;
-    private int busyTurns;
 
     /** Whether a socket has packets, as far as is known; used by the driver's thread. */
     private static final class Readiness {
         private boolean isReady = true;
 
-        static void set(SelectionKey key) {
-            ((Readiness) key.attachment()).isReady = true;
+        void set() {
+            isReady = true;
         }
     }
 
-    SocketSleeper(Bell bell) {
+    SocketSleeper(Bell bell, SocketSelector selector) {
         super(bell, bell);
         this.bell = bell;
-        try {
-            selector = Selector.open();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        this.selector = selector;
     }
 
     /**
@@ -78,7 +67,7 @@ public final class SocketSleeper extends Sleeper implements AutoCloseable {
         final DatagramChannel channel = transport.receiveDatagramChannel();
         try {
             if (channel != null && channel.isOpen()) {
-                channel.register(selector, SelectionKey.OP_READ, readiness);
+                selector.watch(channel, readiness::set);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -87,20 +76,17 @@ public final class SocketSleeper extends Sleeper implements AutoCloseable {
 
     @Override
     void stayAwake() {
-        if (++busyTurns == BUSY_TURNS) {
-            busyTurns = 0;
-            try {
-                selector.selectNow(Readiness::set);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+        try {
+            selector.selectWhileBusy();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
     @Override
     void sleep(long longestNs) {
         try {
-            selector.select(Readiness::set, TimeUnit.NANOSECONDS.toMillis(longestNs));
+            selector.select(longestNs);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -108,7 +94,7 @@ public final class SocketSleeper extends Sleeper implements AutoCloseable {
 
     @Override
     void interruptSleep() {
-        selector.wakeup();
+        selector.wakeUp();
     }
 
     @Override
