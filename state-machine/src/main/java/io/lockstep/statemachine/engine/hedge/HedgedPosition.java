@@ -202,7 +202,7 @@ public final class HedgedPosition {
     /** The owner trades the first leg with its own orders, and the engine hedges each fill. */
     public void requestFillHedging() {
         if (!hedgesFills) {
-            if (hasNextTarget()) { // a reversal that is called off loses its exits
+            if (hasNextTarget() || side == 0) { // a trade that is called off before it begins loses its exits
                 first.clearNextExits();
                 second.clearNextExits();
             }

@@ -46,8 +46,8 @@ public final class NextExits {
         } else if (position.hasPhase() && leg.side() != 0 && leg.side() != PortfolioHedges.targetSide(leg)) {
             holdBack(leg.side(), next); // the leg holds something that the trade does not want, and closes that first
         } else if (next[AWAITED_SIDE] != 0) {
-            // A reversal that is called off loses its exits.
-            if (position.side(leg.shard()) != next[AWAITED_SIDE] || position.hedgesFills()) {
+            // A reversal that is called off loses its exits. Before the first fill, only the target shows that.
+            if (PortfolioHedges.targetSide(leg) != next[AWAITED_SIDE] || position.hedgesFills()) {
                 release(next);
             }
             for (int i = 0; i < next.length; i++) {
