@@ -6,6 +6,7 @@ import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.codecs.outbox.Venue;
+import io.lockstep.codecs.venue.TextIds;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.VenueShard;
@@ -295,13 +296,15 @@ enum BinanceDialect {
                 Objects.requireNonNullElse(json.find(json.path(p, "z")), ""));
     }
 
-    /** Spot's {@code balanceUpdate}, which has no number: two of one millisecond, asset and amount are one. */
+    /**
+     * Spot's {@code balanceUpdate} has no id, so events with the same millisecond, asset and amount count as one. The
+     * engine drops a transfer whose id it knows, so the id is a digest: in a weighted sum, time and amount can cancel.
+     */
     static VenueTransfer balanceUpdate(FlatJson json, String p) throws IOException {
         final String asset = asset(json.text(p + "a"));
         final long timeNs = json.timeNs(p + "T");
         final long units = units(json.text(p + "d"));
-        final long mixed = (timeNs * 31 + units) * 31 + asset.hashCode();
-        return new VenueTransfer(asset, (mixed & (TRANSFER - 1)) | TRANSFER, units, timeNs);
+        return new VenueTransfer(asset, TextIds.number(timeNs + " " + asset + " " + units) | TRANSFER, units, timeNs);
     }
 
     /** What is counted down, in nanoseconds. */

@@ -9,9 +9,15 @@ import org.junit.jupiter.api.Test;
 
 /** What the account's stream tells of wallets and positions; spot tells deposits and withdrawals there only. */
 final class BalanceUpdateTest {
+    private static final long TIME_MS = 1_800_000_000_000L;
+
     private static String update(String asset, String delta) {
+        return update(asset, delta, TIME_MS);
+    }
+
+    private static String update(String asset, String delta, long timeMs) {
         return "{\"subscriptionId\":0,\"event\":{\"e\":\"balanceUpdate\",\"E\":1,\"a\":\"" + asset + "\",\"d\":\""
-                + delta + "\",\"T\":1800000000000}}";
+                + delta + "\",\"T\":" + timeMs + "}}";
     }
 
     @Test
@@ -40,9 +46,19 @@ final class BalanceUpdateTest {
                 .isNotEqualTo(number("ETH", "0.5"));
     }
 
+    /** The engine would reject the withdrawal as a duplicate of the deposit. */
+    @Test
+    void shouldNotLetALaterTimeCancelASmallerAmount() throws Exception {
+        assertThat(number("USDT", "761", TIME_MS)).isNotEqualTo(number("USDT", "-262", TIME_MS + 3_300));
+    }
+
     private static long number(String asset, String delta) throws Exception {
-        return BinanceDialect.balanceUpdate(FlatJson.parse(update(asset, delta)).getFirst(), "event.")
-                .transactionId();
+        return number(asset, delta, TIME_MS);
+    }
+
+    private static long number(String asset, String delta, long timeMs) throws Exception {
+        final FlatJson json = FlatJson.parse(update(asset, delta, timeMs)).getFirst();
+        return BinanceDialect.balanceUpdate(json, "event.").transactionId();
     }
 
     @Test
