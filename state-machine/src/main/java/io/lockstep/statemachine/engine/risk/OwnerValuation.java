@@ -34,14 +34,17 @@ record OwnerValuation(Valuation valuation) {
         return profit;
     }
 
-    /** How much higher an owner's PnL on a hedged leg is at the confirmed basis than at the leg's own price. */
+    /**
+     * How much higher an owner's PnL on a hedged leg is at the confirmed basis than at the leg's own price. Unhedged
+     * positions in the same shard keep their own price, because a wrong basis would shift their day's start for good.
+     */
     long basisCorrection(Shard shard, int ownerId) {
         final LegPrice leg = shard.book().leg();
-        if (leg == null || !isHedged(shard, ownerId)) {
+        final long units = leg == null ? 0 : hedgedUnits(shard, ownerId);
+        if (leg == null || units == 0) {
             return 0;
         }
         final Instrument instrument = shard.instrument();
-        final long units = shard.owners().units(ownerId);
         final long ownValue = instrument.valueUnits(valuation.ticks(shard.book(), true), units);
         return valuation.inReporting(
                 instrument.settleAssetId(),
@@ -49,12 +52,14 @@ record OwnerValuation(Valuation valuation) {
                 true);
     }
 
-    private static boolean isHedged(Shard shard, int ownerId) {
-        Owner owner = shard.owners().operator();
-        while (owner != null && (owner.hedge() == null || (ownerId != Owner.ANY && ownerId != owner.id()))) {
-            owner = owner.next();
+    private static long hedgedUnits(Shard shard, int ownerId) {
+        long units = 0;
+        for (Owner owner = shard.owners().operator(); owner != null; owner = owner.next()) {
+            if (owner.hedge() != null && (ownerId == Owner.ANY || ownerId == owner.id())) {
+                units += shard.owners().units(owner.id());
+            }
         }
-        return owner != null;
+        return units;
     }
 
     private long profit(Shard shard, Owner owner, boolean atAnyAge) {
