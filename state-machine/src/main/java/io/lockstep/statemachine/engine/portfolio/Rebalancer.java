@@ -20,6 +20,7 @@ import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
+import io.lockstep.statemachine.engine.time.Timers;
 
 /**
  * Turns the targets and exits of portfolio strategies into orders. It runs after an input's proposals, for the legs that have changed.
@@ -239,7 +240,18 @@ public final class Rebalancer {
                 && !isOverdue
                 && !TargetLimits.applies(leg)
                 && leg.target().failures() == 0
-                && leg.shard().inDoubt() == 0;
+                && leg.shard().inDoubt() == 0
+                && !hasFailingExit(leg);
+    }
+
+    /** A triggered exit is retried without a time limit, and its failures are not counted in the leg's target. */
+    private boolean hasFailingExit(PortfolioLeg leg) {
+        final SyntheticOrder exit = exits().triggered(leg);
+        if (exit == null || !leg.shard().owners().completeExits()) {
+            return false;
+        }
+        final boolean isPaused = exit.state() == OrderState.WAITING && exit.sliceTimerId() != Timers.NONE;
+        return isPaused || exit.purpose().failures() > 0;
     }
 
     private void reduce(PortfolioLeg leg) {
