@@ -49,6 +49,10 @@ final class ProgramWorldsTest {
                 251_318, // a slice was sent beside a cancelled entry of its owner, and both filled
                 261_238, // a backstop filled a tick strategy's stop, which later slices had outgrown
                 281_580, // a hedged entry was accepted, although the margin guard had to close its fill
+                290_114, // a flat hedged position's first basis lowered the day's start of unhedged positions
+                290_197, // a deposit and a later withdrawal at Binance got the same derived id
+                290_274, // the stop of a hedged entry that was called off closed the leg's earlier position
+                290_404, // a take-profit that the venue kept rejecting held back the entries of other legs
                 700_290 // a later withdrawal hid one from a gateway's outage
             })
     void shouldPassAWorldThatOnceFailed(long seed) {
