@@ -182,7 +182,7 @@ enum Mutant {
     TRADES_NOT_READ(
             "trades without an event are not read from the venue",
             Checker.SETTLED,
-            gateway("account.TradeReader", "report", new Change.LeavesOut("onTrade"))),
+            gateway("account.TradeReader", "handOn", new Change.LeavesOut("onTrade"))),
     ANYBODY_HOLDS_THE_LEASE(
             "the engine accepts \"not sent\" from a gateway without the lease",
             Checker.MODEL,
