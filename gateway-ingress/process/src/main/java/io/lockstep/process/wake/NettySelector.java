@@ -31,9 +31,10 @@ public final class NettySelector implements SocketSelector {
                 onReadable.run();
             }
 
-            /** The media driver closes its own sockets. */
             @Override
-            public void close() {}
+            public void close() {
+                // The media driver closes its own sockets.
+            }
         });
         registration.addListener(_ -> {
             if (registration.isSuccess()) { // otherwise the driver has closed the socket meanwhile
