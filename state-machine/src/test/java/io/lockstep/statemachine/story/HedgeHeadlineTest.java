@@ -74,6 +74,14 @@ final class HedgeHeadlineTest {
     }
 
     @Test
+    void shouldNameTheLimitThatCancelsARepricedSlice() {
+        run("set 1 makerForNs 60000000000; limit ORDERS_PER_WINDOW 3; start 1; report 1/EA-1 REJECTED");
+        run("time +200ms; report 2/EA-1 ACCEPTED; time +500ms; quote 0 50@98 50@101");
+        run("submit 0 BUY 1@97; report 2/EA-1 CANCELLED");
+        assertThat(HedgeProblem.of(state())).extracting(HedgeProblem::cause).containsExactly("ORDER_RATE");
+    }
+
+    @Test
     void shouldNameTheLimitThatRejectsEverySliceOfAnExit() {
         run("limit WINDOW_NS 60000000000; limit ORDERS_PER_WINDOW 2; " + OPEN
                 + "exit 1; time +200ms; time +100ms; quote 0 50@99 50@101");

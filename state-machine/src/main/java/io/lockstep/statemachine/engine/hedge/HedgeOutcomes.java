@@ -19,11 +19,21 @@ final class HedgeOutcomes {
                 order.goal() == SyntheticOrder.Goal.CANCEL && order.attempt().state() == OrderState.CANCELLED;
         if (order.hedgeRole() != HedgeRole.NONE && order.isEnded() && order.filledLots() == 0 && !wasWithdrawn) {
             final HedgeLeg leg = position.leg(order.shard());
-            onFailure(position, leg, RejectReason.NONE, nowNs);
+            onFailure(position, leg, rejection(order), nowNs);
             if (leg.failures == 1 && order.hedgeRole() == HedgeRole.HEDGE && order.state() == OrderState.REJECTED) {
                 leg.retryAtNs = nowNs; // a fresh price may be all that it needs
             }
         }
+    }
+
+    /**
+     * The engine checks each attempt, and cancels the order if a check fails, such as the order rate after a reprice.
+     * NONE if the venue or the gateway ended the order: the reason of a requested cancellation is not why it failed.
+     */
+    private static RejectReason rejection(SyntheticOrder order) {
+        return order.state() == OrderState.CANCELLED && order.goal() != SyntheticOrder.Goal.CANCEL
+                ? order.reason()
+                : RejectReason.NONE;
     }
 
     static void onFailure(HedgedPosition position, HedgeLeg leg, RejectReason rejection, long nowNs) {
