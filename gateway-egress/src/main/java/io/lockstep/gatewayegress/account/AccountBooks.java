@@ -34,6 +34,7 @@ final class AccountBooks implements HoldingsCheck.Books {
     private final EndedBackstops ended;
     private final Bookings booked;
     private final OutsideTrades outsideTrades = new OutsideTrades();
+    private final StreamedSales sales = new StreamedSales(this::reportDeposits, this::onTrade);
     private @Nullable MissedTransfers missed;
     private @Nullable HistoryMark mark;
     private int leases;
@@ -56,8 +57,26 @@ final class AccountBooks implements HoldingsCheck.Books {
     }
 
     /** Without a mark, the engine does not know the wallet yet, so no sale takes a position's coins. */
+    private boolean mayTakeCoins(VenueShard shard, VenueTrade trade) {
+        return mark != null && shard.isSpot() && trade.side() == Side.SELL;
+    }
+
+    /** Takes a streamed fill that must follow the deposits before it. Returns false for any other fill. */
+    boolean holdsBack(long nowNs, AttemptId id, VenueShard shard, VenueTrade trade) {
+        if (id.orderId() != 0 || !mayTakeCoins(shard, trade)) {
+            return false;
+        }
+        missed().ifPresent(MissedTransfers::endPause); // the next read may be a takeover's
+        sales.add(nowNs, id, shard, trade);
+        return true;
+    }
+
+    StreamedSales sales() {
+        return sales;
+    }
+
     private boolean reportDeposits(long nowNs, VenueShard shard, VenueTrade trade, Runnable retry) {
-        if (mark == null || !shard.isSpot() || trade.side() != Side.SELL) {
+        if (!mayTakeCoins(shard, trade)) {
             return true;
         }
         missed().ifPresent(MissedTransfers::endPause);
@@ -170,6 +189,7 @@ final class AccountBooks implements HoldingsCheck.Books {
     void onLease(long nowNs, long epoch) {
         mark = mark != null && mark.epoch() == epoch ? mark : null;
         leases++;
+        sales.onLease();
         bookings.onLease(nowNs);
         if (missed != null) {
             missed.onLease(nowNs, mark);
@@ -205,7 +225,11 @@ final class AccountBooks implements HoldingsCheck.Books {
 
     /** All but trades. */
     void readBookings(long nowNs, Runnable then, Runnable failed) {
-        bookings.read(nowNs, then, failed);
+        final Runnable reportSales = () -> {
+            sales.reportUntil(nowNs);
+            then.run();
+        };
+        bookings.read(nowNs, reportSales, failed);
     }
 
     @Override

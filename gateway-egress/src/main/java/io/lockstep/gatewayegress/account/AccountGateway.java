@@ -139,6 +139,7 @@ public final class AccountGateway implements OutboxListener, VenueSession.Listen
             margins.poll(nowNs);
         }
         takeover.poll(nowNs);
+        books.sales().poll(nowNs, isTrading());
         if (state == State.TRADING) {
             books.poll(nowNs);
             holdingsCheck.poll(nowNs);
@@ -380,7 +381,7 @@ public final class AccountGateway implements OutboxListener, VenueSession.Listen
         if (shard.isSpot() && !tradeReader.wasRead(shard) && id.orderId() != 0 && !orders.isWorked(id)) {
             // After a restore, a sale that is booked before its purchase would take another owner's coins.
             tradeReader.afterFirstRead(shard, () -> report(id, trade));
-        } else {
+        } else if (!books.holdsBack(nowNs, id, shard, trade)) {
             report(id, trade);
         }
     }
@@ -436,7 +437,8 @@ public final class AccountGateway implements OutboxListener, VenueSession.Listen
         if (lostOrders.isUnreported()) {
             return;
         }
-        if (areBookingsRead && bookings.hasNeverTraded() && orders.isEmpty()) {
+        final boolean isAllBooked = areBookingsRead && books.sales().isEmpty();
+        if (isAllBooked && bookings.hasNeverTraded() && orders.isEmpty()) {
             bookings.holdings().onSettled(holdings, nowNs);
         }
         LOG.info("account {}: trades and open orders are reconciled, trading", accountId);

@@ -1,6 +1,7 @@
 package io.lockstep.gatewayegress.account;
 
 import static io.lockstep.gatewayegress.account.PaperRig.COIN_LOTS;
+import static io.lockstep.gatewayegress.account.PaperRig.SECOND_NS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.outbox.Venue;
@@ -90,6 +91,134 @@ final class MissedTransfersTest {
                     .filteredOn(each -> each.equals("TRANSFER") || each.equals("FILL 0"))
                     .map(each -> each.replace(" 0", ""))
                     .containsExactly(reports.split(" ", -1));
+        }
+    }
+
+    /** The cell holds 2 coins, and a round trip takes 100 ms. */
+    private static void openPosition(PaperRig rig) {
+        rig.keepsBookmark = true;
+        rig.lease();
+        rig.place(0, 2 * COIN_LOTS, 0);
+        rig.run(12);
+        rig.lease();
+        rig.roundTripNs = SECOND_NS / 10;
+        rig.reports.clear();
+    }
+
+    private static void depositCoins(PaperRig rig) {
+        rig.venue.accounts().transfers().transfer(PaperRig.KEY, Market.SPOT, "XAA", BigDecimal.TEN, true);
+    }
+
+    private static List<String> bookings(PaperRig rig) {
+        return rig.reports.stream()
+                .filter(each -> each.equals("TRANSFER") || each.startsWith("FILL "))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"BINANCE_SPOT, 1", "OKX_SPOT, 1", "BYBIT_SPOT, 1", "OKX_SPOT, 8", "OKX_SPOT, 15", "BYBIT_SPOT, 15"})
+    void shouldBookADepositBeforeAStreamedSale(Venue market, int secondsBetween) throws Exception {
+        try (PaperRig rig = new PaperRig(directory, market, 1)) {
+            openPosition(rig);
+            rig.run(3);
+            depositCoins(rig);
+            rig.run(secondsBetween);
+            rig.tradeOutside(0, "SELL");
+            rig.await(1, () -> rig.reports.contains("FILL 0"));
+            rig.run(30);
+
+            assertThat(bookings(rig)).containsExactly("TRANSFER", "FILL 0");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "BINANCE_SPOT, 0",
+        "BINANCE_SPOT, 400",
+        "BINANCE_SPOT, 3000",
+        "OKX_SPOT, 0",
+        "OKX_SPOT, 400",
+        "OKX_SPOT, 3000",
+        "BYBIT_SPOT, 0",
+        "BYBIT_SPOT, 400",
+        "BYBIT_SPOT, 3000"
+    })
+    void shouldBookAMissedDepositBeforeASaleAfterTheReconnection(Venue market, long afterMs) throws Exception {
+        try (PaperRig rig = new PaperRig(directory, market, 1)) {
+            openPosition(rig);
+            rig.disconnect();
+            depositCoins(rig);
+            rig.await(30, rig.gateway::isConnected);
+            final long saleNs = rig.nowNs + afterMs * 1_000_000;
+            rig.await(5, () -> rig.nowNs >= saleNs);
+            rig.tradeOutside(0, "SELL");
+            rig.await(3, () -> rig.reports.contains("FILL 0") && rig.gateway.isTrading());
+            rig.run(30);
+
+            assertThat(bookings(rig)).containsExactly("TRANSFER", "FILL 0");
+        }
+    }
+
+    @Test
+    void shouldNotHoldASaleForLongNorAnOwnFillAtAll() throws Exception {
+        try (PaperRig rig = new PaperRig(directory, Venue.BINANCE_SPOT, 1)) {
+            openPosition(rig);
+            rig.place(0, COIN_LOTS, 0);
+            rig.wire.rejections.put("openOrders", -1000); // the takeover cannot end
+            rig.gateway.onReady();
+            rig.tradeOutside(0, "SELL");
+            rig.run(1);
+            assertThat(bookings(rig)).containsExactly("FILL 2");
+
+            rig.run(10);
+            assertThat(rig.gateway.isTrading()).isFalse();
+            assertThat(bookings(rig)).containsExactly("FILL 2", "FILL 0");
+        }
+    }
+
+    @Test
+    void shouldBookASaleAtOnceIfTheBookingsCannotBeRead() throws Exception {
+        try (PaperRig rig = new PaperRig(directory, Venue.OKX_SPOT, 1)) {
+            openPosition(rig);
+            rig.wire.rejections.put("bills", 50001);
+            rig.tradeOutside(0, "SELL");
+
+            rig.await(1, () -> rig.reports.contains("FILL 0"));
+        }
+    }
+
+    @Test
+    void shouldBookAWaitingSaleOnceUnderANewLease() throws Exception {
+        try (PaperRig rig = new PaperRig(directory, Venue.BYBIT_SPOT, 1)) {
+            openPosition(rig);
+            rig.gateway.onLeaseLost();
+            depositCoins(rig);
+            rig.tradeOutside(0, "SELL");
+            rig.run(1);
+            rig.lease();
+            rig.run(30);
+
+            assertThat(bookings(rig)).containsSubsequence("TRANSFER", "FILL 0").containsOnlyOnce("FILL 0");
+        }
+    }
+
+    @Test
+    void shouldShareReadsAmongManySales() throws Exception {
+        try (PaperRig rig = new PaperRig(directory, Venue.OKX_SPOT, 1)) {
+            openPosition(rig);
+            depositCoins(rig);
+            rig.wire.requests.clear();
+            for (int i = 0; i < 10; i++) {
+                rig.tradeOutside(0, "SELL");
+                final long nextNs = rig.nowNs + SECOND_NS / 5;
+                rig.await(1, () -> rig.nowNs >= nextNs);
+            }
+            rig.run(1);
+
+            assertThat(bookings(rig)).startsWith("TRANSFER").hasSize(11);
+            assertThat(rig.wire.requests)
+                    .filteredOn(each -> each.contains("bills"))
+                    .hasSizeBetween(1, 4);
         }
     }
 
