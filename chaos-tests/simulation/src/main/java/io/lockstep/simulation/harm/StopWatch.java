@@ -10,6 +10,7 @@ import io.lockstep.simulation.world.Programs;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.market.Book;
+import io.lockstep.statemachine.engine.order.HedgeRole;
 import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** An owner's stop exists while its position does, fires at its price, and closes no other trade. */
 final class StopWatch {
@@ -49,6 +51,9 @@ final class StopWatch {
     private final Set<Owner> otherExits = new HashSet<>();
 
     private final Set<Owner> closing = new HashSet<>();
+
+    /** The hedged legs that their armed stops covered in full after the last step, with the ids of those stops. */
+    private final Map<Key, List<Long>> coveredLegs = new HashMap<>();
 
     StopWatch(Evidence evidence, Deadlines deadlines, Disturbances disturbances) {
         this.evidence = evidence;
@@ -142,6 +147,48 @@ final class StopWatch {
         evidence.pnl().owners().stream()
                 .filter(each -> each.strategyId() >= Programs.FIRST && !each.isOperator())
                 .forEach(each -> checkTrigger(each, step));
+        checkGrowth(step);
+    }
+
+    /** No slice or hedge takes a leg beyond the stops that covered it, whoever has placed those stops. */
+    private void checkGrowth(Step step) {
+        final EngineState state = step.state();
+        Evidence.filledOrder(step)
+                .filter(each -> step.isChecked() && each.hedgeRole() != HedgeRole.NONE)
+                .map(each -> new Key(Owner.of(each), each.side().sign()))
+                .filter(key -> coveredLegs.containsKey(key) && !Disturbances.isClosing(key.owner, state))
+                .filter(key -> armedIds(key, state).containsAll(coveredLegs.get(key))) // a callback may cancel one
+                .filter(key -> armedLots(key, state) < heldLots(key))
+                .ifPresent(key -> evidence.fail(Checker.PROTECTED, key.owner + " has outgrown its stops by a slice"));
+        coveredLegs.clear();
+        for (Owner owner : evidence.pnl().owners()) {
+            final HedgedPosition hedge = owner.hedge(state);
+            if (hedge != null && hedge.hasPhase()) {
+                Stream.of(new Key(owner, 1), new Key(owner, -1))
+                        .filter(key -> armedLots(key, state) >= Math.max(1, heldLots(key)))
+                        .forEach(key -> coveredLegs.put(key, armedIds(key, state)));
+            }
+        }
+    }
+
+    private long heldLots(Key key) {
+        return key.side * evidence.market(key.owner).inSteps(evidence.lots(key.owner));
+    }
+
+    private static Stream<SyntheticOrder> armedStops(Key key, EngineState state) {
+        return key.owner
+                .orders(state)
+                .filter(each -> each.isStop() && each.isArmed() && each.side().sign() == -key.side);
+    }
+
+    private static List<Long> armedIds(Key key, EngineState state) {
+        return armedStops(key, state).map(SyntheticOrder::orderId).toList();
+    }
+
+    private static long armedLots(Key key, EngineState state) {
+        return armedStops(key, state)
+                .mapToLong(each -> each.leavesLots() - each.purpose().extraLots())
+                .sum();
     }
 
     /** A stop of a hedged position outlasts a slice that is undone, because the engine enters again by itself. */
@@ -151,7 +198,7 @@ final class StopWatch {
                         new ProposalRejectedDecoder(),
                         each -> key.owner.equals(new Owner(each.shardId(), each.strategyId())))
                 .isPresent();
-        if (key.owner.strategyId() == Programs.TICK) { // its stop is one order, for the position of that moment
+        if (key.owner.strategyId() == Programs.TICK) { // its stop is one order, which only the engine's fills enlarge
             return isRejected
                     || evidence.side(key.owner) != key.side
                     || Disturbances.isClosing(key.owner, state)
@@ -168,7 +215,7 @@ final class StopWatch {
                 || disturbances.existsSince(key.owner, evidence.nowNs());
     }
 
-    /** Whether a backstop has now closed the whole quantity of the stop order. Later slices can have made the position larger. */
+    /** Whether a backstop has now closed the whole stop order. The strategy's own entries may have left more. */
     private static boolean isFilledByBackstop(Key key, Stop stop, Step step) {
         final long backstopLots = Evidence.filledOrder(step)
                 .filter(each -> each.isBackstop() && Owner.of(each).equals(key.owner))

@@ -41,6 +41,7 @@ final class Attribution implements ExitPolicy.Trades {
     private final ExitRules rules;
     private final Valuation valuation;
     private final Reconciler reconciler;
+    private final HedgedStops hedgedStops;
     private final Transfers transfers = new Transfers();
 
     // The fill that is being applied: what it has opened for its order's owner, and its order if only the attempt is
@@ -77,6 +78,7 @@ final class Attribution implements ExitPolicy.Trades {
         this.links = links;
         this.exits = exits;
         this.reconciler = reconciler;
+        hedgedStops = new HedgedStops(parts.desk().worker(), lost);
     }
 
     /** A strategy that sells the wallet's coins tracks them as a short position. A plain order does what the venue makes of it. */
@@ -115,6 +117,7 @@ final class Attribution implements ExitPolicy.Trades {
 
     @Override
     public void attribute(Shard shard, @Nullable SyntheticOrder order, ExecutionReport fill, Trade trade) {
+        hedgedStops.beforeFill(shard, order, fill);
         final boolean sharesFee = rules.separateMoney();
         final long feeUnits = trade.feeUnits() + (sharesFee ? convertFee(shard, fill, trade) : 0);
         if (order == null || order.role() != OrderRole.ENTRY || !bookToSoleHolder(order, trade, feeUnits)) {
@@ -404,6 +407,7 @@ final class Attribution implements ExitPolicy.Trades {
         } else if (order != null) {
             lost.reportStop(shard, OwnerStops.ownerOf(order), order.side());
         }
+        hedgedStops.afterFill(shard);
         if (isDivided) {
             isDivided = false;
             ends.afterTransfer(shard, traderId);

@@ -66,7 +66,7 @@ final class TradeEnds {
         }
     }
 
-    /** An exit that closes a whole leg at market ends the hedged trade, even if that leg has no fill yet. */
+    /** Exits that close a whole leg at market end the hedged trade, even if that leg has no fill yet. */
     static void onTrigger(SyntheticOrder exit) {
         final HedgedPosition hedge = exit.shard().owners().hedge(exit.ownerId());
         if (hedge == null || !exit.role().isExit() || !hedge.isClosedBy(exit.shard(), exit.side())) {
@@ -75,7 +75,8 @@ final class TradeEnds {
         if (hedge.side(exit.shard()) == exit.side().sign()) {
             hedge.dropNextTrade(); // it would be entered without this exit
         } else if (exit.terms().type().isAtMarket()
-                && Protection.coveredLots(exit) >= Math.max(1, Holdings.lots(exit))) {
+                && Protection.coveredLots(exit)
+                        >= Math.max(1, Holdings.lots(exit) - HedgedStops.triggeredLotsBeside(exit))) {
             hedge.endAt(exit.shard());
         }
     }
