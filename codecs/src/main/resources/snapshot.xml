@@ -656,4 +656,9 @@
             <field name="units" id="5" type="Units"/>
         </group>
     </sbe:message>
+
+    <sbe:message name="DayStartRow" id="182" description="Follows a scope whose hedged legs disagreed when its day started, from behaviour level 11.">
+        <field name="gapUnits" id="1" type="Units" description="How much dayStartUnits may still rise."/>
+        <field name="reviews" id="2" type="uint8" description="The remaining reviews in which it may rise."/>
+    </sbe:message>
 </sbe:messageSchema>

@@ -6,6 +6,8 @@ import static io.lockstep.statemachine.wire.WireEnums.require;
 
 import io.lockstep.codecs.snapshot.ChangeRowDecoder;
 import io.lockstep.codecs.snapshot.ChangeRowEncoder;
+import io.lockstep.codecs.snapshot.DayStartRowDecoder;
+import io.lockstep.codecs.snapshot.DayStartRowEncoder;
 import io.lockstep.codecs.snapshot.RateRowDecoder;
 import io.lockstep.codecs.snapshot.RateRowEncoder;
 import io.lockstep.codecs.snapshot.ScopeRowDecoder;
@@ -70,6 +72,10 @@ final class ScopeTables {
             final StateCause cause = scope.cause();
             if (cause != null) {
                 rows.done(rows.begin(new StateCauseRowEncoder()).cause(code(cause)));
+            }
+            if (scope.dayStartReviews() > 0) {
+                final DayStartRowEncoder dayStart = rows.begin(new DayStartRowEncoder());
+                rows.done(dayStart.gapUnits(scope.dayStartGapUnits()).reviews((short) scope.dayStartReviews()));
             }
             for (Rate rate : Rate.values()) {
                 rate(rate, scope.window(rate));
@@ -149,6 +155,11 @@ final class ScopeTables {
 
         int cause(StateCauseRowDecoder row) {
             latest(scope).setCause(require(StateCause.values(), row.cause()));
+            return row.encodedLength();
+        }
+
+        int dayStart(DayStartRowDecoder row) {
+            latest(scope).setDayStartGap(row.gapUnits(), row.reviews());
             return row.encodedLength();
         }
 

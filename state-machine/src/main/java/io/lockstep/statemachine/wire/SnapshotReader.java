@@ -15,6 +15,7 @@ import io.lockstep.codecs.snapshot.ChangeRowDecoder;
 import io.lockstep.codecs.snapshot.ClockRowDecoder;
 import io.lockstep.codecs.snapshot.ComparisonRowDecoder;
 import io.lockstep.codecs.snapshot.ConfirmedIdsRowDecoder;
+import io.lockstep.codecs.snapshot.DayStartRowDecoder;
 import io.lockstep.codecs.snapshot.DeploymentRowDecoder;
 import io.lockstep.codecs.snapshot.DepthRowDecoder;
 import io.lockstep.codecs.snapshot.DiskRowDecoder;
@@ -214,6 +215,7 @@ public final class SnapshotReader {
             case FinerStepRowDecoder.TEMPLATE_ID -> market.finerStep(wrap(new FinerStepRowDecoder(), buffer, at));
             case OrderFiltersRowDecoder.TEMPLATE_ID -> market.filters(wrap(new OrderFiltersRowDecoder(), buffer, at));
             case BracketsRowDecoder.TEMPLATE_ID -> market.brackets(wrap(new BracketsRowDecoder(), buffer, at));
+            case DayStartRowDecoder.TEMPLATE_ID -> scopes.dayStart(wrap(new DayStartRowDecoder(), buffer, at));
             case StateCauseRowDecoder.TEMPLATE_ID -> scopes.cause(wrap(new StateCauseRowDecoder(), buffer, at));
             case ShardBracketsRowDecoder.TEMPLATE_ID ->
                 ShardBracketsTable.read(wrap(new ShardBracketsRowDecoder(), buffer, at), latest(shard));

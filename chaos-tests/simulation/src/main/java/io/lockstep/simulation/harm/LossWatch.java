@@ -7,6 +7,7 @@ import io.lockstep.simulation.world.TradedMarket;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.risk.Portfolio;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
@@ -56,7 +57,18 @@ final class LossWatch {
         }
     }
 
-    private record Baseline(long day, Range start, Range peak) {}
+    /** @param startUnits the least that the scope was really worth at the day's start, whatever a late leg reported */
+    private record Baseline(long day, int reviews, long startUnits, Range start, Range peak) {
+        /** A late leg excuses a low start only until both legs have reported the profit. */
+        Baseline next(Baseline now) {
+            if (now.day != day) {
+                return new Baseline(now.day, 0, now.startUnits, now.start, peak.orHigher(now.peak));
+            }
+            final long reportedUnits = reviews < ESTIMATE_REVIEWS ? Math.min(startUnits, now.start.min) : start.min;
+            final Range raised = new Range(Math.max(start.min, reportedUnits), start.max);
+            return new Baseline(day, reviews + 1, startUnits, raised, peak.orHigher(now.peak));
+        }
+    }
 
     private final Evidence evidence;
     private final Map<Key, Baseline> baselines = new HashMap<>();
@@ -99,6 +111,8 @@ final class LossWatch {
                 new Key(scope.kind(), scope.id()),
                 new Baseline(
                         scope.day(),
+                        ESTIMATE_REVIEWS,
+                        units + scope.dayStartUnits(),
                         pnl.plus(scope.dayStartUnits(), scope.dayStartUnits()),
                         pnl.plus(scope.peakUnits(), scope.peakUnits())));
     }
@@ -109,9 +123,7 @@ final class LossWatch {
         final Range certain = new Range(Math.min(pnl.min, atOwnPrices(scope, step.state())), pnl.max);
         final long day = step.state().clock().nowNs() / DAY_NS;
         final Baseline baseline = baselines.merge(
-                new Key(scope.kind(), scope.id()),
-                new Baseline(day, certain, certain),
-                (old, _) -> new Baseline(day, day == old.day ? old.start : certain, old.peak.orHigher(certain)));
+                new Key(scope.kind(), scope.id()), new Baseline(day, 0, pnl.min, certain, certain), Baseline::next);
         check(scope, RiskLimit.DAILY_LOSS_UNITS, StateCause.DAILY_LOSS, baseline.start.less(pnl), step);
         check(scope, RiskLimit.DRAWDOWN_UNITS, StateCause.DRAWDOWN, baseline.peak.less(pnl), step);
     }
@@ -187,27 +199,21 @@ final class LossWatch {
      */
     private Range addValue(Range sum, Owner owner, Predicate<Owner> isInScope, EngineState state) {
         final long ownTicks = PnlWatch.ticks(state, owner.shardId());
-        final List<Owner> legs = HedgeFigures.positions(state).stream()
-                .flatMap(each -> Owner.of(each, each.first()).trade(state).stream())
+        final List<Owner> legs = legsOf(state, _ -> true).stream()
                 .filter(leg -> evidence.market(leg)
                         .coin()
                         .equals(evidence.market(owner).coin()))
                 .toList();
         final Optional<Owner> latest = legs.stream().noneMatch(leg -> leg.shardId() == owner.shardId())
                 ? Optional.empty()
-                : legs.stream()
-                        .max(Comparator.comparingLong(
-                                leg -> leg.shard(state).book().quoteSequence()));
+                : lastQuoted(legs, state);
         if (latest.isEmpty()) {
             final long valueUnits =
                     evidence.market(owner).valueOfUnits(ownTicks, evidence.pnl().units(owner));
             return sum.plus(valueUnits, valueUnits);
         }
         final TradedMarket market = evidence.market(owner);
-        final long ticks = latest.get().shard(state).book().twiceMidTicks()
-                / 2
-                * market.multiple()
-                / evidence.market(latest.get()).multiple();
+        final long ticks = midTicks(latest.get(), market, state);
         final long lots = evidence.lots(owner);
         final long partnerLots = owner.trade(state).stream()
                         .filter(isInScope)
@@ -218,8 +224,49 @@ final class LossWatch {
         final long valueUnits = market.valueOfUnits(ticks, evidence.pnl().units(owner));
         // The leg's true price is never wrong, although a coarse tick lets two markets drift apart.
         final long unseenTicks = evidence.ticks(owner) - ticks;
+        final long ownUnits = market.valueUnits(ownTicks - ticks, restLots);
+        final long lastUnits = lastOfSilentLegs(owner, state)
+                .map(leg -> market.valueUnits(midTicks(leg, market, state) - ticks, restLots))
+                .orElse(0L);
+        final Range rest = Range.ZERO.plus(0, ownUnits);
         return sum.plus(valueUnits - valueUnits / BASIS_DIVISOR, valueUnits + valueUnits / BASIS_DIVISOR)
                 .plus(0, market.valueUnits(unseenTicks, lots))
-                .plus(0, market.valueUnits(ownTicks - ticks, restLots));
+                .plus(Math.min(rest.min, lastUnits), Math.max(rest.max, lastUnits));
+    }
+
+    /**
+     * The leg that reported last, if the feeds of an instrument and of all its partners have failed. A partner's flat
+     * position with a third market does not help, because it may have no basis yet.
+     */
+    private Optional<Owner> lastOfSilentLegs(Owner owner, EngineState state) {
+        final List<Owner> pairs = legsOf(state, each -> hasLeg(each, owner));
+        final List<Owner> connected = legsOf(
+                state,
+                each -> hasLeg(each, owner) || (!each.isFlat() && pairs.stream().anyMatch(leg -> hasLeg(each, leg))));
+        return connected.stream().allMatch(leg -> evidence.world().market().isSilent(leg.shardId()))
+                ? lastQuoted(connected, state)
+                : Optional.empty();
+    }
+
+    private static boolean hasLeg(HedgedPosition position, Owner owner) {
+        return position.first().shard().shardId() == owner.shardId()
+                || position.second().shard().shardId() == owner.shardId();
+    }
+
+    private static List<Owner> legsOf(EngineState state, Predicate<HedgedPosition> filter) {
+        return HedgeFigures.positions(state).stream()
+                .filter(filter)
+                .flatMap(each -> Owner.of(each, each.first()).trade(state).stream())
+                .toList();
+    }
+
+    private static Optional<Owner> lastQuoted(List<Owner> legs, EngineState state) {
+        return legs.stream()
+                .max(Comparator.comparingLong(leg -> leg.shard(state).book().quoteSequence()));
+    }
+
+    private long midTicks(Owner leg, TradedMarket in, EngineState state) {
+        final long ticks = leg.shard(state).book().twiceMidTicks() / 2;
+        return ticks * in.multiple() / evidence.market(leg).multiple();
     }
 }

@@ -21,6 +21,9 @@ public final class LossReview {
     private static final long DAY_NS = 86_400_000_000_000L;
     private static final Scope[] KINDS = Scope.values();
 
+    /** Long enough to confirm a basis, which takes up to 4 s, or to replace a leg's price after 5 s of silence. */
+    private static final int DAY_START_REVIEWS = 7;
+
     private final EngineClock clock;
     private final Timers timers;
     private final RiskScopes scopes;
@@ -120,7 +123,7 @@ public final class LossReview {
         final long certainProfit = Math.min(atOwnPrices, atBasis);
         final long today = clock.nowNs() / DAY_NS;
         final boolean isFirst = scope.day() == RiskScope.NO_DAY;
-        final long dayStart = isFirst || today != scope.day() ? certainProfit : scope.dayStartUnits();
+        final long dayStart = updateDayStart(scope, today, certainProfit, profit);
         final long peak = isFirst ? certainProfit : Math.max(certainProfit, scope.peakUnits());
         scope.restoreProfit(today, dayStart, peak);
         if (limits.has(RiskLimit.BUDGET_LIFETIME_NS)) {
@@ -138,6 +141,21 @@ public final class LossReview {
         if (limits.of(RiskLimit.CLOSE_ON_LOSS) == 1) {
             flattening.close(scope);
         }
+    }
+
+    /**
+     * A day starts from the lower value, so that a disagreement of hedged legs is no loss. If the higher value proves
+     * right, the start follows it, because the difference would otherwise hide a loss until midnight.
+     */
+    private static long updateDayStart(RiskScope scope, long today, long certainProfit, long profit) {
+        if (today != scope.day()) {
+            scope.setDayStartGap(profit - certainProfit, DAY_START_REVIEWS);
+            return certainProfit;
+        }
+        final long highest = scope.dayStartUnits() + scope.dayStartGapUnits();
+        final long dayStart = Math.max(scope.dayStartUnits(), Math.min(certainProfit, highest));
+        scope.setDayStartGap(highest - dayStart, scope.dayStartReviews() - 1);
+        return dayStart;
     }
 
     private static boolean exceeds(RiskLimits limits, RiskLimit limit, long from, long profit) {

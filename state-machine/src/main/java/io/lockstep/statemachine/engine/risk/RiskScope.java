@@ -24,6 +24,8 @@ public final class RiskScope {
     private long day = NO_DAY;
     private long dayStartUnits;
     private long peakUnits;
+    private long dayStartGapUnits;
+    private int dayStartReviews;
 
     RiskScope(Scope kind, int id) {
         this.kind = kind;
@@ -140,6 +142,23 @@ public final class RiskScope {
         day = newDay;
         dayStartUnits = newDayStartUnits;
         peakUnits = newPeakUnits;
+    }
+
+    /** How much {@link #dayStartUnits} may still rise, because hedged legs disagreed when the day started. */
+    public long dayStartGapUnits() {
+        return dayStartGapUnits;
+    }
+
+    /** The remaining reviews in which {@link #dayStartUnits} may rise; 0 once it is final. */
+    public int dayStartReviews() {
+        return dayStartReviews;
+    }
+
+    /** If either is 0, the day's start is final, and a snapshot stores neither. */
+    public void setDayStartGap(long units, int reviews) {
+        final boolean isFinal = units <= 0 || reviews <= 0;
+        dayStartGapUnits = isFinal ? 0 : units;
+        dayStartReviews = isFinal ? 0 : reviews;
     }
 
     /** Whether a kill is in force. Every other halt lets exits work. */
