@@ -25,6 +25,7 @@ record LiquidationWatch(Evidence evidence, Deadlines deadlines, Causes causes) {
                     || shard.position().lots() == 0
                     || !margins.isKnown(shard)
                     || causes.isTroubled(owner)
+                    || sharesMarginWithSilentMarket(market)
                     || Causes.isRestricted(owner, state)
                     || shard.position().lots() != holding(market).positionLots()
                     || Math.abs(shard.accounts().walletUnits() - walletUnits(market)) > TOLERATED_UNITS) {
@@ -51,6 +52,20 @@ record LiquidationWatch(Evidence evidence, Deadlines deadlines, Causes causes) {
                         state);
             }
         }
+    }
+
+    /** A cross position's liquidation price moves with the PnL of the others, which a silent feed hides. */
+    private boolean sharesMarginWithSilentMarket(TradedMarket market) {
+        return isCrossPosition(market)
+                && evidence.markets().ofAccount(market.accountId()).stream()
+                        .anyMatch(each -> evidence.world().market().isSilent(each.id()) && isCrossPosition(each));
+    }
+
+    private boolean isCrossPosition(TradedMarket market) {
+        final ModelledVenue venue = evidence.world().venue(market);
+        return !market.isSpot()
+                && !holding(market).isFlat()
+                && !venue.account(market).settings().isIsolated(venue.listing(market));
     }
 
     private long walletUnits(TradedMarket market) {
