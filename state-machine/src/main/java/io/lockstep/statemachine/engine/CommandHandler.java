@@ -261,7 +261,7 @@ final class CommandHandler implements CommandInputs {
         for (int id = 0; id < shards.end(); id++) {
             final Shard shard = shards.find(id);
             if (shard != null) {
-                shard.owners().funding().onPositionsChanged(0); // the owners' histories begin with their positions
+                shard.owners().funding().beginHistories(state.clock().wallNs());
             }
         }
         if (before < Behaviour.OWNED_MONEY.level() && levels.has(Behaviour.KEPT_LEVERAGE)) {

@@ -24,7 +24,7 @@ public final class PositionHistory {
         return timesNs[index];
     }
 
-    /** The position from {@link #timeNs} on. */
+    /** The position from {@link #timeNs} on. See {@link #begin} for a negative time. */
     public long units(int index) {
         return units[index];
     }
@@ -35,6 +35,19 @@ public final class PositionHistory {
 
     long unitsAt(long timeNs) {
         return unitsBefore(firstAfter(timeNs));
+    }
+
+    /**
+     * Begins with a position whose past is unknown. Its time is stored negated, so that it also stands in for all
+     * earlier times, and a fill that is reported late sorts after it.
+     */
+    void begin(long timeNs, long currentUnits) {
+        record(-timeNs, currentUnits);
+    }
+
+    /** Whether the position at a time is only a stand-in, because the history begins later. */
+    boolean isAssumedAt(long timeNs) {
+        return size > 0 && timeNs < -timesNs[0];
     }
 
     /** Whether a position was opened or reversed after a time. */
@@ -87,7 +100,7 @@ public final class PositionHistory {
         if (kept > size) {
             System.arraycopy(timesNs, kept - size, timesNs, 0, size);
             System.arraycopy(units, kept - size, units, 0, size);
-            timesNs[0] = 0;
+            timesNs[0] = -timesNs[0]; // as in begin
         }
     }
 

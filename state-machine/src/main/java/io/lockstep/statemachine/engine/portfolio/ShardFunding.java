@@ -30,6 +30,9 @@ public final class ShardFunding {
     private static final long USUAL_RATE_PPB = 3_000_000;
     private static final long RATE_MULTIPLE = 4;
 
+    /** A payment confirms assumed positions if it is within a tenth of their funding at the announced rate. */
+    private static final long TOLERANCE_DIVISOR = 10;
+
     private final Shard shard;
     private final Levels levels;
 
@@ -49,6 +52,13 @@ public final class ShardFunding {
     /** For snapshots. */
     public long[] state() {
         return payments;
+    }
+
+    /** To be called after a level raise, because earlier levels keep no past positions. */
+    public void beginHistories(long timeNs) {
+        for (Owner owner = first(); owner != null && isByTime(); owner = owner.next) {
+            owner.history().begin(timeNs, shard.owners().units(owner.id()));
+        }
     }
 
     /** To be called after every change of the owners' positions, with the venue's time of a fill. */
@@ -184,14 +194,24 @@ public final class ShardFunding {
     private int receivingSide(int at, long timeNs) {
         final long amountUnits = payments[at + AMOUNT];
         final long ratePpb = payments[at + RATE_PPB];
-        final long maxPpb = Math.max(USUAL_RATE_PPB, RATE_MULTIPLE * Math.abs(ratePpb));
-        final long netUnits = unitsAt(timeNs, 0);
-        final boolean isPlausible = Math.abs(amountUnits) <= Math.abs(fundingUnits(at, netUnits, maxPpb))
-                || (payments[at + MARK_TICKS] == 0 && netUnits != 0);
-        if (isPlausible || unitsAt(timeNs, 1) == 0 || unitsAt(timeNs, -1) == 0) {
+        if (isPlausible(at, timeNs) || unitsAt(timeNs, 1) == 0 || unitsAt(timeNs, -1) == 0) {
             return 0;
         }
         return (amountUnits < 0) == (ratePpb >= 0) ? 1 : -1;
+    }
+
+    /** No later report corrects an assumed position, so its payment must fit the announced rate closely. */
+    private boolean isPlausible(int at, long timeNs) {
+        final long amountUnits = Math.abs(payments[at + AMOUNT]);
+        final long netUnits = unitsAt(timeNs, 0);
+        for (Owner owner = first(); owner != null; owner = owner.next) {
+            if (owner.history().isAssumedAt(timeNs)) {
+                return errorUnits(at, netUnits) <= amountUnits / TOLERANCE_DIVISOR;
+            }
+        }
+        final long maxPpb = Math.max(USUAL_RATE_PPB, RATE_MULTIPLE * Math.abs(payments[at + RATE_PPB]));
+        return amountUnits <= Math.abs(fundingUnits(at, netUnits, maxPpb))
+                || (payments[at + MARK_TICKS] == 0 && netUnits != 0);
     }
 
     /** What a position receives at a rate and a payment's mark price. */
