@@ -24,16 +24,23 @@ final class MarginModes {
     private Set<Held> positions = Set.of();
     private boolean hasReadPositions;
 
-    /** @param onChange receives a symbol whose mode has changed with its position, such as one that was opened on the website */
+    /**
+     * @param onChange receives a symbol whose mode has changed, by selection or with its position, such as one that was
+     *     opened on the website. The margin terms that were read before are those of the other mode.
+     */
     MarginModes(Consumer<String> onChange) {
         this.onChange = onChange;
     }
 
     void use(String symbol, boolean isIsolated) {
+        final boolean wasIsolated = isIsolated(symbol);
         if (isIsolated) {
             isolated.add(symbol);
         } else {
             isolated.remove(symbol);
+        }
+        if (wasIsolated != isIsolated(symbol)) {
+            onChange.accept(symbol);
         }
     }
 
