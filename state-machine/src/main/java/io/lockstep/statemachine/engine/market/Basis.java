@@ -124,8 +124,16 @@ public final class Basis {
     }
 
     private void begin() {
-        confirm(leg(first).startingTicks(leg(second)), leg(second).startingTicks(leg(first)));
-        sample();
+        beginAt(leg(first).startingTicks(leg(second)), leg(second).startingTicks(leg(first)));
+    }
+
+    /**
+     * The starting prices are also the first sample. A lagging leg's own price may precede a move that its partner has
+     * reported, and the next sample would then confirm that move as a basis.
+     */
+    private void beginAt(long newFirstTicks, long newSecondTicks) {
+        confirm(newFirstTicks, newSecondTicks);
+        sample(newFirstTicks, newSecondTicks);
     }
 
     /** If the position opens before the lagging leg has reported a price, that leg's fill is its only current price. */
@@ -136,8 +144,7 @@ public final class Basis {
         final LegPrice partner = partnerOf(shard.book());
         if (leg(shard).pricedNs() <= partner.pricedNs()) {
             final long partnerTicks = partner.startingTicks(leg(shard));
-            confirm(shard == first ? priceTicks : partnerTicks, shard == first ? partnerTicks : priceTicks);
-            sample();
+            beginAt(shard == first ? priceTicks : partnerTicks, shard == first ? partnerTicks : priceTicks);
         }
     }
 
@@ -158,9 +165,13 @@ public final class Basis {
     }
 
     private void sample() {
+        sample(leg(first).latestTicks(), leg(second).latestTicks());
+    }
+
+    private void sample(long newFirstTicks, long newSecondTicks) {
         sampledNs = Math.max(leg(first).pricedNs(), leg(second).pricedNs());
-        sampledFirstTicks = leg(first).latestTicks();
-        sampledSecondTicks = leg(second).latestTicks();
+        sampledFirstTicks = newFirstTicks;
+        sampledSecondTicks = newSecondTicks;
     }
 
     /** Its part of a snapshot, which is empty unless it is linked. */
