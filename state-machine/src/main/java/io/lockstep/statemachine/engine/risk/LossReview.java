@@ -109,9 +109,10 @@ public final class LossReview {
 
     private void review(RiskScope scope) {
         final RiskLimits limits = scope.limits();
-        if (!limits.has(RiskLimit.DAILY_LOSS_UNITS)
-                && !limits.has(RiskLimit.DRAWDOWN_UNITS)
-                && !limits.has(RiskLimit.BUDGET_LIFETIME_NS)) {
+        final boolean isLimited = limits.has(RiskLimit.DAILY_LOSS_UNITS)
+                || limits.has(RiskLimit.DRAWDOWN_UNITS)
+                || limits.has(RiskLimit.BUDGET_LIFETIME_NS);
+        if (!isLimited && scope.dayStartReviews() == 0) {
             return;
         }
         final long atOwnPrices = portfolio.profitUnits(scope, levels.has(Behaviour.LOSSES_AT_LAST_PRICES));
@@ -121,6 +122,12 @@ public final class LossReview {
         }
         final long profit = Math.max(atOwnPrices, atBasis);
         final long certainProfit = Math.min(atOwnPrices, atBasis);
+        if (!isLimited) {
+            // If the remaining reviews waited for the next limit, a gain made hours later would raise the day's start.
+            final long lastStart = updateDayStart(scope, scope.day(), certainProfit, profit);
+            scope.restoreProfit(scope.day(), lastStart, scope.peakUnits());
+            return;
+        }
         final long today = clock.nowNs() / DAY_NS;
         final boolean isFirst = scope.day() == RiskScope.NO_DAY;
         final long dayStart = updateDayStart(scope, today, certainProfit, profit);
