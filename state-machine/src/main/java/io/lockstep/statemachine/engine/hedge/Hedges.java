@@ -203,7 +203,10 @@ public final class Hedges {
     public void onFill(SyntheticOrder order, long priceTicks, long lots) {
         final HedgedPosition position = count == 0 ? null : touch(order.ownerId(), order.shard());
         if (position != null) {
-            position.basis().onFill(order.shard(), priceTicks);
+            if (position.basis().needsFills()) {
+                final long parityTicks = LegPrices.parityTicks(position, order.shard(), priceTicks);
+                position.basis().onFill(order.shard(), priceTicks, parityTicks);
+            }
             HedgeOutcomes.onFill(position, order, priceTicks, lots, clock.wallNs());
         }
     }

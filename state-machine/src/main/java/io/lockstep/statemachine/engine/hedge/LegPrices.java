@@ -42,11 +42,28 @@ public final class LegPrices {
         return isInDollars(first) && isInDollars(second) && differ(firstUnits, secondUnits);
     }
 
-    /** The value of the same number of coins on either leg. */
+    /** The other leg's price at which a coin costs the same as at a price of this shard; 0 if there is none. */
+    static long parityTicks(HedgedPosition position, Shard shard, long ticks) {
+        final HedgeLeg other = shard == position.first().shard() ? position.second() : position.first();
+        final boolean isSameAsset =
+                shard.instrument().settleAssetId() == other.shard().instrument().settleAssetId();
+        final long otherTicks = other.shard().book().twiceMidTicks() / 2;
+        final long otherUnits = valueUnits(other, otherTicks);
+        if (otherUnits <= 0 || !(isSameAsset || (isInDollars(shard) && isInDollars(other.shard())))) {
+            return 0;
+        }
+        final long parityTicks = Money.multiplyDivide(otherTicks, valueUnits(position.leg(shard), ticks), otherUnits);
+        return parityTicks == Money.OVERFLOW ? 0 : parityTicks;
+    }
+
     private static long valueUnits(HedgeLeg leg) {
+        return valueUnits(leg, leg.shard().book().twiceMidTicks() / 2);
+    }
+
+    /** The value of the same number of coins on either leg. */
+    private static long valueUnits(HedgeLeg leg, long ticks) {
         final Instrument instrument = leg.shard().instrument();
         final long units = Money.multiply(COMPARED_UNITS, instrument.unitsPerLot() / leg.unitsOf(1));
-        final long ticks = leg.shard().book().twiceMidTicks() / 2;
         final long valueUnits = units == Money.OVERFLOW || ticks == 0 ? 0 : instrument.valueUnits(ticks, units);
         return valueUnits == Money.OVERFLOW ? Long.MAX_VALUE : valueUnits;
     }

@@ -3,6 +3,7 @@ package io.lockstep.statemachine.engine.market;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.hedge.HedgeValues;
+import io.lockstep.statemachine.engine.order.Side;
 
 /**
  * The last confirmed ratio between the prices of a hedged position's legs. It is stored as one price of each leg, so ticks, contract
@@ -18,6 +19,11 @@ public final class Basis {
     private final Shard first;
     private final Shard second;
     private final int ownerId;
+
+    /** Until the basis is known: each leg's prices during the time in which the other leg's order may have filled. */
+    private final PriceRange firstRange = new PriceRange();
+
+    private final PriceRange secondRange = new PriceRange();
 
     private boolean isLinked;
 
@@ -99,6 +105,8 @@ public final class Basis {
         final long oldestNs = Math.min(leg(first).pricedNs(), leg(second).pricedNs());
         final long newestNs = Math.max(leg(first).pricedNs(), leg(second).pricedNs());
         if (!isKnown()) {
+            track(first, second);
+            track(second, first);
             // The last price of a feed that has failed would distort the estimate for every owner.
             if (leg(first).isConnectedTo(leg(second))
                     || (oldestNs >= sampledNs && leg(first).isAsFreshAs(leg(second)))) {
@@ -136,14 +144,38 @@ public final class Basis {
         sample(newFirstTicks, newSecondTicks);
     }
 
-    /** If the position opens before the lagging leg has reported a price, that leg's fill is its only current price. */
-    public void onFill(Shard shard, long priceTicks) {
-        if (!isLinked || isKnown()) {
-            return;
+    private void track(Shard shard, Shard other) {
+        if (other.owners().workingLots(ownerId, Side.BUY) > 0 || other.owners().workingLots(ownerId, Side.SELL) > 0) {
+            rangeOf(shard).add(leg(shard).latestTicks());
+        } else {
+            rangeOf(shard).restart(leg(shard).latestTicks());
         }
+    }
+
+    private PriceRange rangeOf(Shard shard) {
+        return shard == first ? firstRange : secondRange;
+    }
+
+    /** Whether {@link #onFill} must be called. */
+    public boolean needsFills() {
+        return isLinked && !isKnown();
+    }
+
+    /**
+     * If the position opens before the lagging leg has reported a price, that leg's fill is its only current price.
+     * The fill may be reported late, so it is paired with the partner's price that gives the smallest basis, among
+     * those since the order was sent. A move during the delay would otherwise count as a basis, and as PnL.
+     *
+     * @param parityTicks the partner's price that equals the fill's; 0 if the legs' prices cannot be compared
+     */
+    public void onFill(Shard shard, long priceTicks, long parityTicks) {
         final LegPrice partner = partnerOf(shard.book());
+        rangeOf(shard).add(priceTicks);
         if (leg(shard).pricedNs() <= partner.pricedNs()) {
-            final long partnerTicks = partner.startingTicks(leg(shard));
+            final long currentTicks = partner.startingTicks(leg(shard));
+            final PriceRange range = rangeOf(shard == first ? second : first);
+            range.add(currentTicks);
+            final long partnerTicks = parityTicks == 0 ? currentTicks : range.nearestTo(parityTicks);
             beginAt(shard == first ? priceTicks : partnerTicks, shard == first ? partnerTicks : priceTicks);
         }
     }
@@ -184,6 +216,8 @@ public final class Basis {
             sampledSecondTicks = visitor.visit(sampledSecondTicks);
             leg(first).quotedNs = visitor.visit(leg(first).quotedNs);
             leg(second).quotedNs = visitor.visit(leg(second).quotedNs);
+            firstRange.visit(visitor);
+            secondRange.visit(visitor);
         }
     }
 }
