@@ -53,6 +53,13 @@ final class ProgramWorldsTest {
                 290_197, // a deposit and a later withdrawal at Binance got the same derived id
                 290_274, // the stop of a hedged entry that was called off closed the leg's earlier position
                 290_404, // a take-profit that the venue kept rejecting held back the entries of other legs
+                300_108, // the feeds of an instrument and of its partner both failed at midnight
+                300_674, // a limit that cancelled a repriced slice was reported as failing orders
+                301_257, // a funding payment from before a level raise was multiplied by 75
+                302_093, // after a takeover, an isolated position at OKX had the terms of cross margin
+                303_185, // a silent feed hid the loss of another position in the same cross margin
+                304_069, // a lagging leg's old price confirmed a false basis
+                306_143, // a move during a late fill report became the first basis, and a peak
                 700_290 // a later withdrawal hid one from a gateway's outage
             })
     void shouldPassAWorldThatOnceFailed(long seed) {
