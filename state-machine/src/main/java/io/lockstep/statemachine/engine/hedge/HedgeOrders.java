@@ -19,6 +19,7 @@ import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.Proposals;
 import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
+import io.lockstep.statemachine.engine.venue.SharedLeverage;
 
 /** Checks and sends the orders of hedged positions, whether or not their strategies are running. */
 final class HedgeOrders {
@@ -67,7 +68,9 @@ final class HedgeOrders {
                 && lots > leg.freeLots(side)) {
             return RejectReason.BALANCE; // the coins that it would sell are not its own
         }
-        return reason == RejectReason.NONE && shard.leverageRequest().isPending() && lots > leg.freeLots(side)
+        return reason == RejectReason.NONE
+                        && SharedLeverage.delaysEntry(shard, position.ownerId(), role)
+                        && lots > leg.freeLots(side)
                 ? RejectReason.LEVERAGE_PENDING
                 : reason;
     }

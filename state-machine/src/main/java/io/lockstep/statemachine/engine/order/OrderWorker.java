@@ -16,6 +16,7 @@ import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.time.TimerKind;
 import io.lockstep.statemachine.engine.time.Timers;
 import io.lockstep.statemachine.engine.venue.LeverageRequest;
+import io.lockstep.statemachine.engine.venue.SharedLeverage;
 
 /**
  * Works an open order by attempts: sends the first one when its time has come, and decides after every change of an
@@ -147,7 +148,9 @@ public final class OrderWorker {
 
     public void firstAttempt(SyntheticOrder order) {
         final LeverageRequest leverage = order.shard().leverageRequest();
-        if (leverage.isPending() && !order.role().reduces() && clock.nowNs() < leverage.deadlineNs()) {
+        if (SharedLeverage.delaysEntry(order.shard(), order.ownerId(), order.hedgeRole())
+                && !order.role().reduces()
+                && clock.nowNs() < leverage.deadlineNs()) {
             wakeAfter(order, leverage.deadlineNs() - clock.nowNs());
             setWaiting(order, RejectReason.LEVERAGE_PENDING);
         } else if (order.terms.algorithm == Algorithm.TWAP) {

@@ -5,6 +5,7 @@ import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.hedge.Phase;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
+import io.lockstep.statemachine.engine.order.HedgeRole;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.protection.OwnerStops;
@@ -78,6 +79,16 @@ public final class SharedLeverage {
         return (!isAtVenue || shard.leverageRequest().isPending()) && isUsedByOthers(shards, shard, ownerId);
     }
 
+    /** Whether an entry must wait for a request. A hedge does not wait for settings that the venue already has. */
+    public static boolean delaysEntry(Shard shard, int ownerId, HedgeRole role) {
+        final LeverageRequest request = shard.leverageRequest();
+        if (!request.isPending()) {
+            return false;
+        }
+        final HedgedPosition position = role == HedgeRole.HEDGE ? shard.owners().hedge(ownerId) : null;
+        return position == null || !position.hasPhase() || !request.isMetBy(shard);
+    }
+
     /** For the operator, who sets the leverage of all other strategies, only those with their own request count. */
     static boolean isUsedByOthers(Slots<Shard> shards, Shard shard, int ownerId) {
         final Shard other = otherSide(shards, shard);
@@ -113,14 +124,18 @@ public final class SharedLeverage {
         return owner.leverage() != 0 && !owner.hasInheritedLeverage();
     }
 
-    /** Its next slice, or the hedge of one, needs the settings that the shard has now. */
+    /**
+     * Its next slice, or the hedge of one, needs the settings that the shard has now. An owner without a request
+     * accepts any settings until its first order. From then on, a pending change would block the hedge.
+     */
     private static boolean isEnteringHedge(Shard shard, Owner owner) {
         final HedgedPosition position = owner.hedge();
-        return position != null
-                && position.hasPhase()
-                && (position.phase() != Phase.FLAT || position.hedgesFills())
-                && owner.leverage() != 0
-                && !differsFor(shard, owner.id());
+        if (position == null || !position.hasPhase() || differsFor(shard, owner.id())) {
+            return false;
+        }
+        return !position.first().isIdle()
+                || !position.first().isFlat()
+                || (owner.leverage() != 0 && (position.phase() != Phase.FLAT || position.hedgesFills()));
     }
 
     private static boolean isUsedByOthers(Shard shard, int ownerId) {
