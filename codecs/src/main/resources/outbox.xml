@@ -19,6 +19,7 @@
 
   PlaceOrder, CancelAttempt, ResolveOrder and LeaseOrder have two more bytes in their block if the attempt's
   client order id names its owner (OwnerTags). They are not a field, because other attempts keep their released bytes.
+  Likewise, LeaseShard has one more byte if it includes the margin mode of the shard's orders (ShardMarginModes).
 
   Events (30 and up) go to nobody: whoever replays the log has them. They feed the hash chain, so that
   two replicas with equal hashes have said the same things.

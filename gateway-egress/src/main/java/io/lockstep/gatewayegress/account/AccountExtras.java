@@ -81,6 +81,11 @@ final class AccountExtras implements LeaseExtras {
         });
     }
 
+    @Override
+    public void onMarginMode(VenueShard shard, boolean isIsolated) {
+        session.useMarginMode(shard, isIsolated);
+    }
+
     /** Every lease begins with a reconciliation. */
     @Override
     public void describe(LeaseRequestEncoder request) {

@@ -12,6 +12,9 @@ public interface LeaseExtras {
     /** @param renew writes a renewal at once; the writer must have room for it */
     default void onLease(Runnable renew) {}
 
+    /** The margin mode with which a shard's orders start under this lease. It precedes all of those orders. */
+    default void onMarginMode(VenueShard shard, boolean isIsolated) {}
+
     /** Updates the status that {@link #describe} reports, and returns whether the engine needs it at once. */
     default boolean pollStatus(long nowNs) {
         return false;

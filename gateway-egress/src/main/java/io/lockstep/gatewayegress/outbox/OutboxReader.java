@@ -14,6 +14,7 @@ import io.lockstep.codecs.outbox.LeaseOrderIdsDecoder;
 import io.lockstep.codecs.outbox.LeaseRefusedDecoder;
 import io.lockstep.codecs.outbox.LeaseRenewedDecoder;
 import io.lockstep.codecs.outbox.LeaseShardDecoder;
+import io.lockstep.codecs.outbox.MarginMode;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.PlaceOrderDecoder;
 import io.lockstep.codecs.outbox.RenewalRequestedDecoder;
@@ -22,6 +23,7 @@ import io.lockstep.gatewayegress.discovery.Election;
 import io.lockstep.process.log.LogWriter;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.Leases;
+import io.lockstep.statemachine.wire.ShardMarginModes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -265,7 +267,11 @@ public final class OutboxReader {
             return message.accountId() == accountId;
         }
         final VenueShard shard = VenueShard.of(message);
-        shards.put(shard.shardId(), shard);
+        final boolean isNew = shards.put(shard.shardId(), shard) == null;
+        final MarginMode mode = ShardMarginModes.of(message);
+        if (isNew && mode != MarginMode.NULL_VAL) { // a repetition may predate a change that this gateway has made
+            listener.extras().onMarginMode(shard, mode == MarginMode.ISOLATED);
+        }
         if (held) {
             listener.onShard(shard);
         } else {

@@ -9,10 +9,12 @@ import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.protection.BlockedLeg;
 import io.lockstep.statemachine.engine.protection.HedgedLegs;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
+import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.risk.PendingChange;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.strategy.Parameter;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
+import org.jspecify.annotations.Nullable;
 
 /** What the engine says to one session; any of it may get lost. What is passed is good during the call only. */
 public interface Answers {
@@ -50,7 +52,7 @@ public interface Answers {
     void leaseGranted(Account account, int orderCount);
 
     /** To the holder. */
-    void leaseShard(Shard shard);
+    void leaseShard(Shard shard, @Nullable MarginMode orderMode);
 
     /** To the holder: the order's attempt should be on the venue's book. */
     void leaseOrder(SyntheticOrder order);

@@ -381,8 +381,8 @@ public enum Behaviour {
             "The former holder's late report of a transfer at Binance spot was booked twice, because the new holder had read it under another id."),
     WITHHELD_EXITS(
             11,
-            "With several gateways, an exit waits until the lease holder renews, which it is asked to do at once. If it stays silent, a standby sends the exit with a new deadline.",
-            "A stop went to a gateway whose machine had failed, and was then in doubt for 13 s."),
+            "With several gateways, an exit waits until the lease holder renews, which it is asked to do at once. If it stays silent, a standby sends the exit with a new deadline. The grant of a lease includes the margin mode of each shard that has requested one.",
+            "A stop went to a gateway whose machine had failed, and was then in doubt for 13 s. After a lost message, a new lease holder sent entries to OKX with cross margin instead of isolated margin."),
     COMPLETE_EXITS(
             11,
             "A close of a whole shard also takes what a cancelled entry still fills. A trade that another owner ends stays closed, even if its own close had begun or it was below the minimum order. A limit target waits in the engine if a farther one leaves it less than the minimum order. A portfolio's entries do not wait for a failing stop or take-profit of another leg.",

@@ -17,6 +17,7 @@ import io.lockstep.codecs.outbox.LeaseOrderIdsDecoder;
 import io.lockstep.codecs.outbox.LeaseRefusedDecoder;
 import io.lockstep.codecs.outbox.LeaseRenewedDecoder;
 import io.lockstep.codecs.outbox.LeaseShardDecoder;
+import io.lockstep.codecs.outbox.MarginMode;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.OpenAttemptsInfoDecoder;
 import io.lockstep.codecs.outbox.OrdersOpenedDecoder;
@@ -157,11 +158,13 @@ final class AnswerText {
             }
             case LeaseShardDecoder.TEMPLATE_ID -> {
                 final var m = new LeaseShardDecoder().wrapAndApplyHeader(buffer, offset, header);
+                final MarginMode mode = ShardMarginModes.of(m);
                 yield new LogLine(
                         "LeaseShard",
                         m.shardId(),
                         LogLine.NO_ORDER,
-                        "lease has " + names.shard(m.shardId()) + " last trade " + m.lastTradeId());
+                        "lease has " + names.shard(m.shardId()) + " last trade " + m.lastTradeId()
+                                + (mode == MarginMode.NULL_VAL ? "" : ", " + mode + " margin"));
             }
             case LeaseOrderDecoder.TEMPLATE_ID -> {
                 final var m = new LeaseOrderDecoder().wrapAndApplyHeader(buffer, offset, header);

@@ -44,10 +44,12 @@ import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.protection.BlockedLeg;
 import io.lockstep.statemachine.engine.protection.HedgedLegs;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
+import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.risk.PendingChange;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.strategy.Parameter;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
+import org.jspecify.annotations.Nullable;
 
 /** What the engine says, as messages of {@code outbox.xml}: answers here, on top of events. */
 public final class OutputEncoder extends VenueEncoder implements Outputs {
@@ -250,7 +252,7 @@ public final class OutputEncoder extends VenueEncoder implements Outputs {
     }
 
     @Override
-    public void leaseShard(Shard shard) {
+    public void leaseShard(Shard shard, @Nullable MarginMode orderMode) {
         final Instrument instrument = shard.instrument();
         leaseShard
                 .wrapAndApplyHeader(buffer, 0, header)
@@ -267,7 +269,10 @@ public final class OutputEncoder extends VenueEncoder implements Outputs {
                 .baseAsset(instrument.baseAsset())
                 .quoteAsset(instrument.quoteAsset())
                 .settleAsset(instrument.settleAsset());
-        say(shard.account().holderSessionId(), leaseShard.encodedLength());
+        final int length = orderMode == null
+                ? leaseShard.encodedLength()
+                : ShardMarginModes.append(header, leaseShard, VenueEncoder.onWire(orderMode));
+        say(shard.account().holderSessionId(), length);
     }
 
     @Override

@@ -75,7 +75,7 @@ abstract class VenueEncoder extends ExternalEncoder implements VenueOutputs {
         say(sessionId, margin.encodedLength());
     }
 
-    private static io.lockstep.codecs.outbox.MarginMode onWire(MarginMode mode) {
+    static io.lockstep.codecs.outbox.MarginMode onWire(MarginMode mode) {
         return io.lockstep.codecs.outbox.MarginMode.get(WireEnums.code(mode));
     }
 }

@@ -13,6 +13,7 @@ import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.time.TimerKind;
 import io.lockstep.statemachine.engine.time.Timers;
+import io.lockstep.statemachine.engine.venue.LeverageDesk;
 import io.lockstep.statemachine.engine.venue.VenueDesk;
 import org.jspecify.annotations.Nullable;
 
@@ -281,7 +282,7 @@ public final class Leases {
     public void tellShard(int shardId) {
         final Shard shard = shards.find(shardId);
         if (shard != null && shard.account().isLeased() && !shard.isWithheld()) {
-            out.leaseShard(shard);
+            out.leaseShard(shard, outbox.guardsExits() ? LeverageDesk.modeAtTakeover(shard) : null);
         }
     }
 

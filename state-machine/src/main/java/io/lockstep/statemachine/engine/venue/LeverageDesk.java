@@ -19,6 +19,7 @@ import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.TermsChange;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
+import org.jspecify.annotations.Nullable;
 
 /** Passes requests for leverage to the lease holder until it reports a result. Repeating one at the venue is harmless. */
 public final class LeverageDesk implements PortfolioAgenda.LeverageRequests {
@@ -239,6 +240,18 @@ public final class LeverageDesk implements PortfolioAgenda.LeverageRequests {
         if (shard.account().isLeased()) {
             out.leaseLeverage(shard, orderMode(shard));
         }
+    }
+
+    /**
+     * The mode with which a new lease holder starts, or null if none was ever requested. A pending request has not
+     * changed the mode yet: the gateway must first check that no position or order uses the current one.
+     */
+    public static @Nullable MarginMode modeAtTakeover(Shard shard) {
+        final LeverageRequest request = shard.leverageRequest();
+        if (request.id() == 0) {
+            return null;
+        }
+        return request.awaitsResult() ? shard.marginMode() : orderMode(shard);
     }
 
     private static MarginMode orderMode(Shard shard) {
