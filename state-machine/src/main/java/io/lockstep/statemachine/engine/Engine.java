@@ -6,6 +6,7 @@ import io.lockstep.statemachine.engine.calculation.CalculationDesk;
 import io.lockstep.statemachine.engine.deployment.DeploymentDesk;
 import io.lockstep.statemachine.engine.deployment.Deployments;
 import io.lockstep.statemachine.engine.hedge.HedgeDesk;
+import io.lockstep.statemachine.engine.hedge.UnresolvedHedges;
 import io.lockstep.statemachine.engine.hook.HookDesk;
 import io.lockstep.statemachine.engine.ledger.Assets;
 import io.lockstep.statemachine.engine.ledger.Bookkeeper;
@@ -143,7 +144,8 @@ public final class Engine implements Inputs {
                 passes);
         leases = new Leases(clock, timers, accounts, shards, orders, outbox, scopes.budget(), levels, out, executions);
         final Flattening flattening = new Flattening(shards, portfolio, policies);
-        lossReview = new LossReview(clock, timers, scopes, portfolio, supervision, flattening, levels);
+        final UnresolvedHedges unresolved = new UnresolvedHedges(strategies.hedges(), portfolio, valuation);
+        lossReview = new LossReview(clock, timers, scopes, portfolio, unresolved, supervision, flattening, levels);
         final ValuationTerms terms = new ValuationTerms(books, shards, valuation);
         changes = new ChangeDesk(
                 clock, timers, limits, levels, sessions, scopes, supervision, lossReview, corrections, terms, out);

@@ -122,10 +122,36 @@ final class LossWatch {
         // A profit must count as a peak, or at the day's start, only once both legs have reported it.
         final Range certain = new Range(Math.min(pnl.min, atOwnPrices(scope, step.state())), pnl.max);
         final long day = step.state().clock().nowNs() / DAY_NS;
-        final Baseline baseline = baselines.merge(
-                new Key(scope.kind(), scope.id()), new Baseline(day, 0, pnl.min, certain, certain), Baseline::next);
+        final Range unbooked = unbookedHedges(scope, step.state());
+        final Baseline now = new Baseline(
+                day,
+                0,
+                pnl.min + unbooked.min,
+                certain.plus(unbooked.min, unbooked.max),
+                certain.plus(unbooked.min, 0));
+        final Baseline baseline = baselines.merge(new Key(scope.kind(), scope.id()), now, Baseline::next);
         check(scope, RiskLimit.DAILY_LOSS_UNITS, StateCause.DAILY_LOSS, baseline.start.less(pnl), step);
         check(scope, RiskLimit.DRAWDOWN_UNITS, StateCause.DRAWDOWN, baseline.peak.less(pnl), step);
+    }
+
+    /**
+     * What the cash flows lack because the venue has filled a hedge that the cell has not booked yet. The other leg's
+     * move since that fill is no PnL. An order that the venue has not filled excuses nothing.
+     */
+    private Range unbookedHedges(RiskScope scope, EngineState state) {
+        Range sum = Range.ZERO;
+        for (Owner leg : legsOf(state, _ -> true)) {
+            if (!leg.isIn(scope.kind(), scope.id(), evidence.markets())) {
+                continue;
+            }
+            long restLots = -leg.trade(state).stream().mapToLong(evidence::lots).sum();
+            for (VenueFills.Unbooked fill : evidence.fills().unbooked(leg.shardId())) {
+                final long lots = Math.clamp(fill.lots(), Math.min(0, restLots), Math.max(0, restLots));
+                restLots -= lots;
+                sum = sum.plus(0, evidence.market(leg).valueUnits(evidence.ticks(leg) - fill.priceTicks(), lots));
+            }
+        }
+        return sum;
     }
 
     private void check(RiskScope scope, RiskLimit limit, StateCause cause, Range loss, Step step) {

@@ -107,6 +107,7 @@ public final class PnlWatch {
             owners().forEach(owner -> check(owner, step, isBooking));
         }
         step.onOutputs(new FillAppliedDecoder(), fill -> {
+            fills.onBooked(fill);
             checkOwnCoins(fill, step);
             checkOwner(fill, step);
         });

@@ -8,10 +8,14 @@ import io.lockstep.simulation.world.ModelledVenue;
 import io.lockstep.simulation.world.TradedMarket;
 import io.lockstep.simulation.world.World;
 import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.exchange.order.OrderSide;
 import io.lockstep.venue.exchange.order.PaperTrade;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -32,6 +36,9 @@ public final class VenueFills {
         }
     }
 
+    /** A fill that the cell has not booked yet. The lots of a sale are negative. */
+    record Unbooked(int shardId, long timeNs, long priceTicks, long lots) {}
+
     private record Key(int exchangeIndex, long tradeId) {}
 
     private record Payment(int instrumentId, long timeNs) {}
@@ -39,6 +46,7 @@ public final class VenueFills {
     private final Markets markets;
     private final Set<Payment> payments = new HashSet<>();
     private final Map<Key, Fill> fills = new HashMap<>();
+    private final Map<Fill, Unbooked> unbooked = new IdentityHashMap<>();
     private final Map<ModelledVenue, Long> clockErrorsNs = new HashMap<>();
 
     public VenueFills(World world) {
@@ -57,7 +65,7 @@ public final class VenueFills {
                 if (trade != null) {
                     onTime.accept(trade.timeNs());
                     add(
-                            markets.get(listing.instrumentId()),
+                            listing.instrumentId(),
                             trade,
                             venue.exchange()
                                     .account(execution.order().account())
@@ -68,7 +76,8 @@ public final class VenueFills {
         }
     }
 
-    private void add(TradedMarket market, PaperTrade trade, int leverage) {
+    private void add(int shardId, PaperTrade trade, int leverage) {
+        final TradedMarket market = markets.get(shardId);
         final long feeUnits = switch (trade.feeAsset()) {
             case "USDT" -> trade.feeUnits();
             case FeeCoin.ASSET -> trade.feeUnits() * FeeCoin.PRICE_USDT;
@@ -81,6 +90,8 @@ public final class VenueFills {
                 feeUnits,
                 trade.feeAsset(),
                 leverage);
+        final long lots = trade.side() == OrderSide.BUY ? trade.quantityLots() : -trade.quantityLots();
+        unbooked.put(fill, new Unbooked(shardId, trade.timeNs(), trade.priceTicks(), lots));
         final byte[] name = Long.toString(trade.tradeId()).getBytes(StandardCharsets.US_ASCII);
         // OKX negates the id of a liquidation, and Bybit has text ids.
         LongStream.of(
@@ -98,6 +109,21 @@ public final class VenueFills {
     /** False if the account had no position at that funding time. */
     boolean hasFunding(int instrumentId, long timeNs) {
         return payments.contains(new Payment(instrumentId, timeNs));
+    }
+
+    void onBooked(FillAppliedDecoder applied) {
+        unbooked.remove(fills.get(new Key(markets.get(applied.shardId()).exchangeIndex(), applied.tradeId())));
+    }
+
+    /** The newest first. */
+    List<Unbooked> unbooked(int shardId) {
+        return unbooked.values().stream()
+                .filter(each -> each.shardId == shardId)
+                .sorted(Comparator.comparingLong(Unbooked::timeNs)
+                        .thenComparingLong(Unbooked::priceTicks)
+                        .thenComparingLong(Unbooked::lots)
+                        .reversed())
+                .toList();
     }
 
     public Fill of(FillAppliedDecoder applied) {

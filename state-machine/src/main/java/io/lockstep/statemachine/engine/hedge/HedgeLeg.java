@@ -36,6 +36,9 @@ public final class HedgeLeg {
     /** Whether a stop or a close ends the trade on this leg, without waiting for the other. */
     boolean closesAlone;
 
+    /** The other leg's price when this leg's unresolved immediate orders began; 0 if there are none. */
+    long partnerTicksWhenSent;
+
     final long[] nextExits = new long[NextExits.FIELDS];
 
     HedgeLeg(Shard shard, Shard other, int ownerId) {

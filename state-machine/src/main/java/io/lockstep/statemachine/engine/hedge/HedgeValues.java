@@ -42,6 +42,7 @@ public final class HedgeValues {
     private static void visitPhase(HedgeLeg leg, Visitor visitor) {
         leg.closesAlone = visitor.visit(leg.closesAlone ? 1 : 0) != 0;
         leg.rejection = REASONS[(int) visitor.visit(leg.rejection.ordinal())];
+        leg.partnerTicksWhenSent = visitor.visit(leg.partnerTicksWhenSent);
         for (int i = 0; i < leg.nextExits.length; i++) {
             leg.nextExits[i] = visitor.visit(leg.nextExits[i]);
         }

@@ -197,6 +197,7 @@ public final class Hedges {
         final HedgedPosition position = count == 0 ? null : touch(order.ownerId(), order.shard());
         if (position != null) {
             HedgeOutcomes.onOrder(position, order, nowNs());
+            UnresolvedHedges.onOrder(position, position.leg(order.shard()));
         }
     }
 

@@ -5,6 +5,7 @@ import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.hedge.UnresolvedHedges;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.Flattening;
 import io.lockstep.statemachine.engine.time.EngineClock;
@@ -15,6 +16,7 @@ import io.lockstep.statemachine.engine.time.Timers;
  * Looks once a second at what each limited scope has lost, since midnight UTC and since its highest profit, and halts it
  * where that is too much. Where a price is missing the last one counts, so that the losses of others do not go unnoticed.
  * While the legs of a hedged position disagree, a loss or a peak counts only if it holds both at their own prices and at their basis.
+ * A peak must also hold if the unresolved hedge orders have filled. A loss does not wait for them.
  */
 public final class LossReview {
     private static final long PERIOD_NS = 1_000_000_000L;
@@ -28,6 +30,7 @@ public final class LossReview {
     private final Timers timers;
     private final RiskScopes scopes;
     private final Portfolio portfolio;
+    private final UnresolvedHedges unresolved;
     private final Supervision supervision;
     private final Flattening flattening;
     private final Levels levels;
@@ -37,6 +40,7 @@ public final class LossReview {
             Timers timers,
             RiskScopes scopes,
             Portfolio portfolio,
+            UnresolvedHedges unresolved,
             Supervision supervision,
             Flattening flattening,
             Levels levels) {
@@ -45,6 +49,7 @@ public final class LossReview {
         this.timers = timers;
         this.scopes = scopes;
         this.portfolio = portfolio;
+        this.unresolved = unresolved;
         this.supervision = supervision;
         this.levels = levels;
     }
@@ -117,20 +122,24 @@ public final class LossReview {
         }
         final long atOwnPrices = portfolio.profitUnits(scope, levels.has(Behaviour.LOSSES_AT_LAST_PRICES));
         final long atBasis = Money.sum(atOwnPrices, portfolio.basisCorrectionUnits(scope));
-        if (atBasis == Money.OVERFLOW) {
+        final long lowestIfFilled = Money.sum(atBasis, -unresolved.lossUnits(scope));
+        final long highestIfFilled = Money.sum(atBasis, unresolved.gainUnits(scope));
+        if (lowestIfFilled == Money.OVERFLOW || highestIfFilled == Money.OVERFLOW) {
             return;
         }
         final long profit = Math.max(atOwnPrices, atBasis);
-        final long certainProfit = Math.min(atOwnPrices, atBasis);
+        final long certainProfit = Math.min(atOwnPrices, lowestIfFilled);
+        final long possibleProfit = Math.max(atOwnPrices, highestIfFilled);
+        final boolean awaitsHedge = lowestIfFilled != highestIfFilled;
         if (!isLimited) {
             // If the remaining reviews waited for the next limit, a gain made hours later would raise the day's start.
-            final long lastStart = updateDayStart(scope, scope.day(), certainProfit, profit);
+            final long lastStart = updateDayStart(scope, scope.day(), certainProfit, possibleProfit, awaitsHedge);
             scope.restoreProfit(scope.day(), lastStart, scope.peakUnits());
             return;
         }
         final long today = clock.nowNs() / DAY_NS;
         final boolean isFirst = scope.day() == RiskScope.NO_DAY;
-        final long dayStart = updateDayStart(scope, today, certainProfit, profit);
+        final long dayStart = updateDayStart(scope, today, certainProfit, possibleProfit, awaitsHedge);
         final long peak = isFirst ? certainProfit : Math.max(certainProfit, scope.peakUnits());
         scope.restoreProfit(today, dayStart, peak);
         if (limits.has(RiskLimit.BUDGET_LIFETIME_NS)) {
@@ -153,15 +162,17 @@ public final class LossReview {
     /**
      * A day starts from the lower value, so that a disagreement of hedged legs is no loss. If the higher value proves
      * right, the start follows it, because the difference would otherwise hide a loss until midnight.
+     * A review does not count while a hedge order is unresolved, because only its outcome shows which value is right.
      */
-    private static long updateDayStart(RiskScope scope, long today, long certainProfit, long profit) {
+    private static long updateDayStart(
+            RiskScope scope, long today, long certainProfit, long possibleProfit, boolean awaitsHedge) {
         if (today != scope.day()) {
-            scope.setDayStartGap(profit - certainProfit, DAY_START_REVIEWS);
+            scope.setDayStartGap(possibleProfit - certainProfit, DAY_START_REVIEWS);
             return certainProfit;
         }
         final long highest = scope.dayStartUnits() + scope.dayStartGapUnits();
         final long dayStart = Math.max(scope.dayStartUnits(), Math.min(certainProfit, highest));
-        scope.setDayStartGap(highest - dayStart, scope.dayStartReviews() - 1);
+        scope.setDayStartGap(highest - dayStart, scope.dayStartReviews() - (awaitsHedge ? 0 : 1));
         return dayStart;
     }
 

@@ -138,6 +138,11 @@ public final class Portfolio {
         return scope.kind() == Scope.STRATEGY && valuation.separatesOwners() ? scope.id() : Owner.ANY;
     }
 
+    /** Whether an owner's trades on a shard count towards a scope's PnL. */
+    public boolean counts(RiskScope scope, Shard shard, int ownerId) {
+        return ownerOf(scope) == Owner.ANY ? isWithin(shard, scope) : ownerOf(scope) == ownerId;
+    }
+
     /** Whether a missing price makes a shard's part of a scope's exposure, or of its PnL, unknown. */
     public boolean lacksPrice(RiskScope scope, Shard shard, boolean needsProfit) {
         return isWithin(shard, scope)
