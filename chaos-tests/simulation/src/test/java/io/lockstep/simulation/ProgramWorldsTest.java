@@ -60,6 +60,7 @@ final class ProgramWorldsTest {
                 303_185, // a silent feed hid the loss of another position in the same cross margin
                 304_069, // a lagging leg's old price confirmed a false basis
                 306_143, // a move during a late fill report became the first basis, and a peak
+                310_274, // another strategy's leverage request blocked the hedge of an open slice
                 700_290 // a later withdrawal hid one from a gateway's outage
             })
     void shouldPassAWorldThatOnceFailed(long seed) {
