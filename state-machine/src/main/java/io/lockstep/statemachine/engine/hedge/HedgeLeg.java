@@ -3,6 +3,7 @@ package io.lockstep.statemachine.engine.hedge;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.market.LegPrice;
 import io.lockstep.statemachine.engine.order.HedgeRole;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
@@ -83,6 +84,23 @@ public final class HedgeLeg {
     /** Rounds toward zero, to the step. */
     long lotsOf(long units) {
         return OrderSizes.toStep(shard, units / unitsPerLot());
+    }
+
+    /** Unlike {@link #inFlightUnits}, it leaves out an order that waits for a retry, which cannot fill. */
+    long liveUnits(Side side) {
+        long lots = 0;
+        for (SyntheticOrder order = firstOrder(); order != null; order = nextOrder(order)) {
+            if (order.side() == side && order.terms().isImmediate() && !order.isBackstop()) {
+                lots += order.attempt().liveLots();
+            }
+        }
+        return unitsOf(lots);
+    }
+
+    /** 0 without a price. */
+    long ticksAtBasis() {
+        final LegPrice price = shard.book().leg();
+        return price == null ? 0 : price.ticksAtBasis();
     }
 
     /** The smallest order that opens a position. */

@@ -5,6 +5,7 @@ import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.HedgeRole;
 import io.lockstep.statemachine.engine.order.OrderState;
+import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 
@@ -34,6 +35,15 @@ final class HedgeOutcomes {
         return order.state() == OrderState.CANCELLED && order.goal() != SyntheticOrder.Goal.CANCEL
                 ? order.reason()
                 : RejectReason.NONE;
+    }
+
+    /** Keeps the other leg's price from the moment at which this leg's unresolved immediate orders began. */
+    static void notePartnerPrice(HedgedPosition position, HedgeLeg leg) {
+        if (!position.hasPhase() || leg.liveUnits(Side.BUY) + leg.liveUnits(Side.SELL) == 0) {
+            leg.partnerTicksWhenSent = 0;
+        } else if (leg.partnerTicksWhenSent == 0) {
+            leg.partnerTicksWhenSent = position.partner(leg).ticksAtBasis();
+        }
     }
 
     static void onFailure(HedgedPosition position, HedgeLeg leg, RejectReason rejection, long nowNs) {

@@ -305,6 +305,10 @@ public final class HedgedPosition {
         return shard == first.shard() ? first : second;
     }
 
+    HedgeLeg partner(HedgeLeg leg) {
+        return leg == first ? second : first;
+    }
+
     public long targetLots() {
         return targetUnits / first.unitsPerLot();
     }

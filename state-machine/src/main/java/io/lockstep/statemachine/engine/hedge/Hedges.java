@@ -197,7 +197,7 @@ public final class Hedges {
         final HedgedPosition position = count == 0 ? null : touch(order.ownerId(), order.shard());
         if (position != null) {
             HedgeOutcomes.onOrder(position, order, nowNs());
-            UnresolvedHedges.onOrder(position, position.leg(order.shard()));
+            HedgeOutcomes.notePartnerPrice(position, position.leg(order.shard()));
         }
     }
 
@@ -205,7 +205,7 @@ public final class Hedges {
         final HedgedPosition position = count == 0 ? null : touch(order.ownerId(), order.shard());
         if (position != null) {
             if (position.basis().needsFills()) {
-                final long parityTicks = LegPrices.parityTicks(position, order.shard(), priceTicks);
+                final long parityTicks = CoinValues.parityTicks(position, order.shard(), priceTicks);
                 position.basis().onFill(order.shard(), priceTicks, parityTicks);
             }
             HedgeOutcomes.onFill(position, order, priceTicks, lots, clock.wallNs());

@@ -11,9 +11,6 @@ public final class LegPrices {
     /** The higher price may exceed the lower one by this fraction of it. */
     private static final long BASIS_DIVISOR = 4;
 
-    /** A quantity whose value has enough digits, also for a cheap coin. */
-    private static final long COMPARED_UNITS = 10_000_000_000L;
-
     private LegPrices() {}
 
     /** False if a price is stale, or the legs settle in assets that cannot be compared. */
@@ -21,8 +18,8 @@ public final class LegPrices {
         final Shard first = position.first().shard();
         final Shard second = position.second().shard();
         final long nowNs = state.clock().nowNs();
-        final long firstUnits = valueUnits(position.first());
-        final long secondUnits = valueUnits(position.second());
+        final long firstUnits = CoinValues.valueUnits(position.first());
+        final long secondUnits = CoinValues.valueUnits(position.second());
         if (firstUnits <= 0
                 || secondUnits <= 0
                 || Protection.hasStalePrices(first, nowNs)
@@ -39,41 +36,11 @@ public final class LegPrices {
         if (inSecond != Money.OVERFLOW) {
             return differ(inSecond, secondUnits);
         }
-        return isInDollars(first) && isInDollars(second) && differ(firstUnits, secondUnits);
-    }
-
-    /** The other leg's price at which a coin costs the same as at a price of this shard; 0 if there is none. */
-    static long parityTicks(HedgedPosition position, Shard shard, long ticks) {
-        final HedgeLeg other = shard == position.first().shard() ? position.second() : position.first();
-        final boolean isSameAsset =
-                shard.instrument().settleAssetId() == other.shard().instrument().settleAssetId();
-        final long otherTicks = other.shard().book().twiceMidTicks() / 2;
-        final long otherUnits = valueUnits(other, otherTicks);
-        if (otherUnits <= 0 || !(isSameAsset || (isInDollars(shard) && isInDollars(other.shard())))) {
-            return 0;
-        }
-        final long parityTicks = Money.multiplyDivide(otherTicks, valueUnits(position.leg(shard), ticks), otherUnits);
-        return parityTicks == Money.OVERFLOW ? 0 : parityTicks;
-    }
-
-    private static long valueUnits(HedgeLeg leg) {
-        return valueUnits(leg, leg.shard().book().twiceMidTicks() / 2);
-    }
-
-    /** The value of the same number of coins on either leg. */
-    private static long valueUnits(HedgeLeg leg, long ticks) {
-        final Instrument instrument = leg.shard().instrument();
-        final long units = Money.multiply(COMPARED_UNITS, instrument.unitsPerLot() / leg.unitsOf(1));
-        final long valueUnits = units == Money.OVERFLOW || ticks == 0 ? 0 : instrument.valueUnits(ticks, units);
-        return valueUnits == Money.OVERFLOW ? Long.MAX_VALUE : valueUnits;
+        return CoinValues.isInDollars(first) && CoinValues.isInDollars(second) && differ(firstUnits, secondUnits);
     }
 
     private static boolean differ(long units, long otherUnits) {
         return Math.abs(units - otherUnits) > Math.min(units, otherUnits) / BASIS_DIVISOR;
-    }
-
-    private static boolean isInDollars(Shard shard) {
-        return shard.instrument().settleAsset().contains("USD");
     }
 
     /** Such as {@code CATUSDT in account 0 trades at 410 USDT per CAT, and 1000CATUSDT in account 1 at 0.007 USDT per 1000CAT}. */

@@ -2,9 +2,7 @@ package io.lockstep.statemachine.engine.hedge;
 
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.market.Instrument;
-import io.lockstep.statemachine.engine.market.LegPrice;
 import io.lockstep.statemachine.engine.order.Side;
-import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.risk.Portfolio;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.Valuation;
@@ -23,14 +21,6 @@ public final class UnresolvedHedges {
         this.hedges = hedges;
         this.portfolio = portfolio;
         this.valuation = valuation;
-    }
-
-    static void onOrder(HedgedPosition position, HedgeLeg leg) {
-        if (!position.hasPhase() || liveUnits(leg, Side.BUY) + liveUnits(leg, Side.SELL) == 0) {
-            leg.partnerTicksWhenSent = 0;
-        } else if (leg.partnerTicksWhenSent == 0) {
-            leg.partnerTicksWhenSent = ticks(partner(position, leg));
-        }
     }
 
     /** The most that their fills would lower a scope's PnL; 0 at behaviour level 10. */
@@ -57,36 +47,16 @@ public final class UnresolvedHedges {
         if (leg.partnerTicksWhenSent == 0 || !portfolio.counts(scope, leg.shard(), position.ownerId())) {
             return 0;
         }
-        final HedgeLeg partner = partner(position, leg);
+        final HedgeLeg partner = position.partner(leg);
         final Instrument instrument = partner.shard().instrument();
         final Side side = position.imbalanceUnits() > 0 ? Side.SELL : Side.BUY;
-        final long lots = Math.min(Math.abs(position.imbalanceUnits()), liveUnits(leg, side)) / partner.unitsPerLot();
-        final long nowUnits = instrument.notionalUnits(ticks(partner), lots);
+        final long lots = Math.min(Math.abs(position.imbalanceUnits()), leg.liveUnits(side)) / partner.unitsPerLot();
+        final long nowUnits = instrument.notionalUnits(partner.ticksAtBasis(), lots);
         final long sentUnits = instrument.notionalUnits(leg.partnerTicksWhenSent, lots);
-        if (ticks(partner) == 0 || nowUnits == Money.OVERFLOW || sentUnits == Money.OVERFLOW) {
+        if (partner.ticksAtBasis() == 0 || nowUnits == Money.OVERFLOW || sentUnits == Money.OVERFLOW) {
             return 0;
         }
         final long units = valuation.inReporting(instrument.settleAssetId(), nowUnits - sentUnits, true);
         return units == Money.OVERFLOW ? 0 : side.sign() * units;
-    }
-
-    /** Unlike {@link HedgeLeg#inFlightUnits}, it leaves out an order that waits for a retry, which cannot fill. */
-    private static long liveUnits(HedgeLeg leg, Side side) {
-        long lots = 0;
-        for (SyntheticOrder order = leg.firstOrder(); order != null; order = leg.nextOrder(order)) {
-            if (order.side() == side && order.terms().isImmediate() && !order.isBackstop()) {
-                lots += order.attempt().liveLots();
-            }
-        }
-        return leg.unitsOf(lots);
-    }
-
-    private static HedgeLeg partner(HedgedPosition position, HedgeLeg leg) {
-        return leg == position.first() ? position.second() : position.first();
-    }
-
-    private static long ticks(HedgeLeg leg) {
-        final LegPrice price = leg.shard().book().leg();
-        return price == null ? 0 : price.ticksAtBasis();
     }
 }
