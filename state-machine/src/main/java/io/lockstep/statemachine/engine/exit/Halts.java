@@ -102,6 +102,12 @@ final class Halts {
 
     /** A stop entry stays as a stop while a fill may be under way that it would protect. */
     private void dropEntryPart(SyntheticOrder order) {
+        // The fill that opens a position can also cause the halt, before the reconciler has reviewed the order.
+        if (!order.isHeld()
+                && Lifetimes.becomesExit(order)
+                && order.shard().owners().completeExits()) {
+            lifetimes.convertToExit(order);
+        }
         if (order.role() == OrderRole.CONDITIONAL_ENTRY
                 && !order.isTriggered()
                 && (Claims.awaitsEntry(order) || Holdings.lots(order) > 0)) {

@@ -33,10 +33,7 @@ final class Lifetimes {
             return;
         }
         if (becomesExit(order)) {
-            OrderEdits.setRole(order, Roles.ofExit(order.terms()));
-            setOpeningLots(order, Math.max(0, Claims.leavesLots(order) - Holdings.lots(order)));
-            order.reserve(order.openLots());
-            order.shard().lostStops().onOrder(order);
+            convertToExit(order);
         }
         if (!order.role().isExit()) {
             return;
@@ -91,6 +88,14 @@ final class Lifetimes {
 
     static boolean becomesExit(SyntheticOrder order) {
         return order.role() == OrderRole.CONDITIONAL_ENTRY && !hasFired(order) && Holdings.lots(order) > 0;
+    }
+
+    /** The quantity beyond the position stays as the entry part. */
+    void convertToExit(SyntheticOrder order) {
+        OrderEdits.setRole(order, Roles.ofExit(order.terms()));
+        setOpeningLots(order, Math.max(0, Claims.leavesLots(order) - Holdings.lots(order)));
+        order.reserve(order.openLots());
+        order.shard().lostStops().onOrder(order);
     }
 
     private static boolean hasFired(SyntheticOrder order) {
