@@ -114,6 +114,13 @@ final class LauncherTest {
     }
 
     @Test
+    void shouldKeepTheWarningsOfTheJvmOutOfStandardOutput() throws Exception {
+        installPackage();
+
+        assertThat(lockstep(0, "status", "--json")).containsPattern("-Xlog:disable -Xlog:all=warning\\S*:stderr ");
+    }
+
+    @Test
     void shouldStartMembersAndGatewaysOnTheCoreClassPathInAPackage() throws Exception {
         installPackage();
 
