@@ -10,6 +10,7 @@ import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.NextExits;
 import io.lockstep.statemachine.engine.portfolio.OrderSizes;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import io.lockstep.statemachine.engine.risk.Scope;
 import org.jspecify.annotations.Nullable;
 
 /** One leg of a hedged position. Its signed units are 10^-8 of the larger of the two base assets: of 1000SHIB, if the other is SHIB. */
@@ -40,6 +41,9 @@ public final class HedgeLeg {
     /** The other leg's price when this leg's unresolved immediate orders began; 0 if there are none. */
     long partnerTicksWhenSent;
 
+    /** By kind of scope: a leg counts towards one scope of each kind. */
+    final PendingPeak[] pendingPeaks = new PendingPeak[Scope.values().length];
+
     final long[] nextExits = new long[NextExits.FIELDS];
 
     HedgeLeg(Shard shard, Shard other, int ownerId) {
@@ -47,6 +51,9 @@ public final class HedgeLeg {
         this.ownerId = ownerId;
         divisor = CoinMultiples.divisor(shard.instrument(), other.instrument());
         knownUnits = units();
+        for (int i = 0; i < pendingPeaks.length; i++) {
+            pendingPeaks[i] = new PendingPeak();
+        }
     }
 
     public Shard shard() {

@@ -41,6 +41,9 @@ final class HedgeOutcomes {
     static void notePartnerPrice(HedgedPosition position, HedgeLeg leg) {
         if (!position.hasPhase() || leg.liveUnits(Side.BUY) + leg.liveUnits(Side.SELL) == 0) {
             leg.partnerTicksWhenSent = 0;
+            for (PendingPeak peak : leg.pendingPeaks) {
+                peak.resolve(leg.units());
+            }
         } else if (leg.partnerTicksWhenSent == 0) {
             leg.partnerTicksWhenSent = position.partner(leg).ticksAtBasis();
         }

@@ -37,6 +37,10 @@ public final class HedgeValues {
         position.assignedNs = visitor.visit(position.assignedNs);
         visitPhase(position.first(), visitor);
         visitPhase(position.second(), visitor);
+        for (int i = 0; i < position.first().pendingPeaks.length; i++) {
+            position.first().pendingPeaks[i].visit(visitor);
+            position.second().pendingPeaks[i].visit(visitor);
+        }
     }
 
     private static void visitPhase(HedgeLeg leg, Visitor visitor) {

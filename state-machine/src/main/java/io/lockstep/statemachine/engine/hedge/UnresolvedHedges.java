@@ -33,6 +33,55 @@ public final class UnresolvedHedges {
         return sum(scope, 1);
     }
 
+    /**
+     * The highest PnL of an earlier review, on or after a day, that the outcome of an order has since confirmed;
+     * {@link Long#MIN_VALUE} if there is none.
+     */
+    public long confirmedUnits(RiskScope scope, long fromDay) {
+        long units = PendingPeak.NONE;
+        for (HedgedPosition each = hedges.first(); each != null; each = each.next) {
+            units = Math.max(units, confirmedUnits(scope, each.first(), fromDay));
+            units = Math.max(units, confirmedUnits(scope, each.second(), fromDay));
+        }
+        return units;
+    }
+
+    private long confirmedUnits(RiskScope scope, HedgeLeg leg, long fromDay) {
+        return portfolio.counts(scope, leg.shard(), leg.ownerId())
+                ? leg.pendingPeaks[scope.kind().ordinal()].confirmedUnits(fromDay)
+                : PendingPeak.NONE;
+    }
+
+    /** Drops the peaks that a review has counted, and keeps the gains that it could not count yet. */
+    public void onReviewed(RiskScope scope, long today, long atOwnPrices, long lowestIfFilled) {
+        for (HedgedPosition each = hedges.first(); each != null; each = each.next) {
+            onReviewed(scope, each, each.first(), today, atOwnPrices, lowestIfFilled);
+            onReviewed(scope, each, each.second(), today, atOwnPrices, lowestIfFilled);
+        }
+    }
+
+    private void onReviewed(
+            RiskScope scope, HedgedPosition position, HedgeLeg leg, long today, long atOwnPrices, long lowestIfFilled) {
+        if (!portfolio.counts(scope, leg.shard(), position.ownerId())) {
+            return;
+        }
+        final PendingPeak pending = leg.pendingPeaks[scope.kind().ordinal()];
+        pending.clearConfirmed();
+        final long gainUnits = -profitUnits(scope, position, leg);
+        if (gainUnits > 0) {
+            final long peakUnits = Math.min(atOwnPrices, Money.sum(lowestIfFilled, gainUnits));
+            pending.offer(peakUnits, today, gainUnits, openUnits(position, leg), leg.units());
+        }
+    }
+
+    private static Side balancingSide(HedgedPosition position) {
+        return position.imbalanceUnits() > 0 ? Side.SELL : Side.BUY;
+    }
+
+    private static long openUnits(HedgedPosition position, HedgeLeg leg) {
+        return Math.min(Math.abs(position.imbalanceUnits()), leg.liveUnits(balancingSide(position)));
+    }
+
     /** Each order may have filled without the others, so gains and losses do not offset each other. */
     private long sum(RiskScope scope, int sign) {
         long units = 0;
@@ -49,14 +98,13 @@ public final class UnresolvedHedges {
         }
         final HedgeLeg partner = position.partner(leg);
         final Instrument instrument = partner.shard().instrument();
-        final Side side = position.imbalanceUnits() > 0 ? Side.SELL : Side.BUY;
-        final long lots = Math.min(Math.abs(position.imbalanceUnits()), leg.liveUnits(side)) / partner.unitsPerLot();
+        final long lots = openUnits(position, leg) / partner.unitsPerLot();
         final long nowUnits = instrument.notionalUnits(partner.ticksAtBasis(), lots);
         final long sentUnits = instrument.notionalUnits(leg.partnerTicksWhenSent, lots);
         if (partner.ticksAtBasis() == 0 || nowUnits == Money.OVERFLOW || sentUnits == Money.OVERFLOW) {
             return 0;
         }
         final long units = valuation.inReporting(instrument.settleAssetId(), nowUnits - sentUnits, true);
-        return units == Money.OVERFLOW ? 0 : side.sign() * units;
+        return units == Money.OVERFLOW ? 0 : balancingSide(position).sign() * units;
     }
 }

@@ -138,9 +138,12 @@ public final class LossReview {
             return;
         }
         final long today = clock.nowNs() / DAY_NS;
+        final long confirmedPeak = unresolved.confirmedUnits(scope, RiskScope.NO_DAY);
+        final long certainToday = Math.max(certainProfit, unresolved.confirmedUnits(scope, today));
+        unresolved.onReviewed(scope, today, atOwnPrices, lowestIfFilled);
         final boolean isFirst = scope.day() == RiskScope.NO_DAY;
-        final long dayStart = updateDayStart(scope, today, certainProfit, possibleProfit, awaitsHedge);
-        final long peak = isFirst ? certainProfit : Math.max(certainProfit, scope.peakUnits());
+        final long dayStart = updateDayStart(scope, today, certainToday, possibleProfit, awaitsHedge);
+        final long peak = isFirst ? certainProfit : Math.max(Math.max(certainProfit, confirmedPeak), scope.peakUnits());
         scope.restoreProfit(today, dayStart, peak);
         if (limits.has(RiskLimit.BUDGET_LIFETIME_NS)) {
             scopes.budget().setLossUnits(dayStart - profit);

@@ -1,0 +1,76 @@
+package io.lockstep.statemachine.engine.hedge;
+
+import io.lockstep.statemachine.engine.Money;
+
+/**
+ * The highest PnL that one scope had if a leg's unresolved orders have not filled. The gain may be gone when their
+ * outcome is reported, so a later review could not find it.
+ */
+final class PendingPeak {
+    static final long NONE = Long.MIN_VALUE;
+
+    private long peakUnits = NONE;
+    private long day;
+
+    /** The part of the peak that fills of {@link #openUnits} would remove. */
+    private long gainUnits;
+
+    private long openUnits;
+    private long legUnits;
+
+    /** Kept apart until the next review, because the leg may send its next order at once. */
+    private long confirmedUnits = NONE;
+
+    private long confirmedDay;
+
+    void offer(long newPeakUnits, long today, long newGainUnits, long newOpenUnits, long newLegUnits) {
+        if (newPeakUnits > peakUnits) {
+            peakUnits = newPeakUnits;
+            day = today;
+            gainUnits = newGainUnits;
+            openUnits = newOpenUnits;
+            legUnits = newLegUnits;
+        }
+    }
+
+    /** The orders have ended. Only the gain of the quantity that did not fill was real. */
+    void resolve(long newLegUnits) {
+        if (peakUnits == NONE) {
+            return;
+        }
+        final long filledUnits = Math.min(openUnits, Math.abs(newLegUnits - legUnits));
+        final long units = Money.sum(peakUnits, -Money.multiplyDivide(gainUnits, filledUnits, openUnits));
+        if (filledUnits < openUnits && units > confirmedUnits) {
+            confirmedUnits = units;
+            confirmedDay = day;
+        }
+        peakUnits = NONE;
+        day = 0;
+        gainUnits = 0;
+        openUnits = 0;
+        legUnits = 0;
+    }
+
+    long confirmedUnits(long fromDay) {
+        return confirmedDay >= fromDay ? confirmedUnits : NONE;
+    }
+
+    void clearConfirmed() {
+        confirmedUnits = NONE;
+        confirmedDay = 0;
+    }
+
+    void visit(HedgeValues.Visitor visitor) {
+        peakUnits = visitor.visit(peakUnits);
+        if (peakUnits != NONE) {
+            day = visitor.visit(day);
+            gainUnits = visitor.visit(gainUnits);
+            openUnits = visitor.visit(openUnits);
+            legUnits = visitor.visit(legUnits);
+        }
+        confirmedUnits = visitor.visit(confirmedUnits);
+        if (confirmedUnits != NONE) {
+            confirmedDay = visitor.visit(confirmedDay);
+        }
+    }
+}
