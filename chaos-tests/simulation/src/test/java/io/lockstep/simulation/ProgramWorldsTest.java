@@ -62,6 +62,7 @@ final class ProgramWorldsTest {
                 306_143, // a move during a late fill report became the first basis, and a peak
                 310_274, // another strategy's leverage request blocked the hedge of an open slice
                 321_408, // the fill that opened a position caused a halt, which cancelled its OCO target
+                322_096, // a real peak during an unresolved hedge never counted
                 700_290 // a later withdrawal hid one from a gateway's outage
             })
     void shouldPassAWorldThatOnceFailed(long seed) {
