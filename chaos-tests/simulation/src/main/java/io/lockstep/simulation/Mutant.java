@@ -343,7 +343,7 @@ enum Mutant {
     LEVERAGE_NOT_AWAITED(
             "an entry does not wait for its leverage",
             Checker.ENTERED,
-            engine("order.OrderWorker", "firstAttempt", new Change.LeavesOut("isPending"))),
+            engine("order.OrderWorker", "firstAttempt", new Change.LeavesOut("delaysEntry"))),
     HEDGE_SENT_TWICE(
             "a hedge is sent again while its order is in flight",
             Checker.BOUNDED,

@@ -46,7 +46,7 @@ public final class VenueFills {
     private final Markets markets;
     private final Set<Payment> payments = new HashSet<>();
     private final Map<Key, Fill> fills = new HashMap<>();
-    private final Map<Fill, Unbooked> unbooked = new IdentityHashMap<>();
+    private final IdentityHashMap<Fill, Unbooked> unbooked = new IdentityHashMap<>();
     private final Map<ModelledVenue, Long> clockErrorsNs = new HashMap<>();
 
     public VenueFills(World world) {
