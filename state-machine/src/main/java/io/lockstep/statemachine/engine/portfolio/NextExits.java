@@ -41,10 +41,11 @@ public final class NextExits {
             // After a recovered fill or an assignment, a leg can be on the next trade's side already. Its exits then
             // apply at once.
             if (leg.side() != -position.side(leg.shard())) {
-                holdBack(position.side(leg.shard()), next);
+                holdBack(position, position.side(leg.shard()), next);
             }
         } else if (position.hasPhase() && leg.side() != 0 && leg.side() != PortfolioHedges.targetSide(leg)) {
-            holdBack(leg.side(), next); // the leg holds something that the trade does not want, and closes that first
+            // The leg holds something that the trade does not want, and closes that first.
+            holdBack(position, leg.side(), next);
         } else if (next[AWAITED_SIDE] != 0) {
             // A reversal that is called off loses its exits. Before the first fill, only the target shows that.
             if (PortfolioHedges.targetSide(leg) != next[AWAITED_SIDE] || position.hedgesFills()) {
@@ -56,12 +57,13 @@ public final class NextExits {
         }
     }
 
-    private void holdBack(int side, long[] next) {
+    private void holdBack(HedgedPosition position, int side, long[] next) {
         final Exits exits = leg.exits();
         // A recovered fill or an assignment can put a trade before an entry whose exits are set already.
         final boolean areAllNext = exits.side() == -side && !leg.target().isPending();
         for (ExitKind kind : KINDS) {
-            if (exits.isRequested(kind) || (areAllNext && exits.level(kind) != 0)) {
+            final boolean staysHere = !areAllNext && position.hedgesFills() && fitsHolding(kind);
+            if ((exits.isRequested(kind) && !staysHere) || (areAllNext && exits.level(kind) != 0)) {
                 next[AWAITED_SIDE] = side;
                 next[kind.ordinal()] = exits.level(kind);
                 exits.undoRequest(kind, areAllNext ? 0 : replaced[kind.ordinal()]);
@@ -74,6 +76,20 @@ public final class NextExits {
         if (areAllNext) {
             exits.clearLevels();
         }
+    }
+
+    /**
+     * Fill hedging has no target that gives an exit its side, so the price does. An exit that can wait for what the leg
+     * holds would trigger at once on the other side.
+     */
+    private boolean fitsHolding(ExitKind kind) {
+        final long level = leg.exits().level(kind);
+        if (kind == ExitKind.TRAILING_STOP || level == 0 || leg.side() == 0) {
+            return false;
+        }
+        final long priceTicks = OrderSizes.touchTicks(leg.shard(), -leg.side());
+        final long gainTicks = leg.side() * (priceTicks - level);
+        return priceTicks > 0 && (kind == ExitKind.STOP_LOSS ? gainTicks > 0 : gainTicks < 0);
     }
 
     private void release(long[] next) {
