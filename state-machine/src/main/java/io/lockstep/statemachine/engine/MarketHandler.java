@@ -155,12 +155,20 @@ final class MarketHandler implements MarketInputs {
         if (reason == RejectReason.NONE) {
             outbox.cause(receiveTimeNs);
             if (dueNs > 0 && nextFundingNs > dueNs) {
-                onFundingTime(book, Math.min(dueNs, clock.wallNs()), dueRatePpb);
+                onFundingTime(book, fundingTimeNs(dueNs, receiveTimeNs), dueRatePpb);
             }
             desk.onPrice(book, TriggerBy.MARK);
             strategies.onMark(instrumentId);
         }
         return reason;
+    }
+
+    /**
+     * A market that runs ahead of the clock, as a replayed one can, settles funding before the announced time. The
+     * feed's receive time then dates the funding, because a mark price can reach the log after later fills.
+     */
+    private long fundingTimeNs(long dueNs, long receiveTimeNs) {
+        return dueNs <= clock.wallNs() ? dueNs : Math.min(clock.orWallNs(receiveTimeNs), clock.wallNs());
     }
 
     private void onFundingTime(Book book, long timeNs, long ratePpb) {

@@ -45,7 +45,7 @@ final class StoryBooks {
                         world.as(StoryWorld.FEED),
                         log.begin(log.markPrice)
                                 .instrumentId(Integer.parseInt(w[1]))
-                                .receiveTimeNs(log.timeNs())
+                                .receiveTimeNs(log.timeNs() - option(w, "ageMs", 0) * 1_000_000L)
                                 .markTicks(Long.parseLong(w[2]))
                                 .indexTicks(option(w, "index", 0))
                                 .fundingRatePpb(option(w, "fundingPpb", 0))

@@ -144,7 +144,8 @@ final class Generator {
                         chance.odd(middle + chance.between(-middle / 100, middle / 100), 0),
                         chance.odd(middle, 0),
                         chance.odd(100_000, 10_000_000_000L),
-                        chance.odd(0, 0));
+                        chance.odd(0, 0),
+                        0);
             default -> new Input.Feed(id, chance.of(FeedState.values()), origin());
         };
     }

@@ -69,7 +69,12 @@ final class ReportDecoder {
             case MarkPriceDecoder.TEMPLATE_ID -> {
                 final MarkPriceDecoder m = decoder.of(mark, buffer);
                 yield new Input.Mark(
-                        m.instrumentId(), m.markTicks(), m.indexTicks(), m.fundingRatePpb(), m.nextFundingNs());
+                        m.instrumentId(),
+                        m.markTicks(),
+                        m.indexTicks(),
+                        m.fundingRatePpb(),
+                        m.nextFundingNs(),
+                        m.receiveTimeNs());
             }
             case FeedStatusDecoder.TEMPLATE_ID -> {
                 final FeedStatusDecoder m = decoder.of(feed, buffer);

@@ -67,7 +67,7 @@ final class ReportEncoder {
             case Input.Mark m ->
                 encoder.begin(new MarkPriceEncoder())
                         .instrumentId(m.instrument())
-                        .receiveTimeNs(0)
+                        .receiveTimeNs(m.receivedNs())
                         .markTicks(m.mark())
                         .indexTicks(m.index())
                         .fundingRatePpb(m.fundingPpb())

@@ -58,7 +58,7 @@ public sealed interface Input {
 
     record PublicTrade(int instrument, long price, long lots) implements OfFeed {}
 
-    record Mark(int instrument, long mark, long index, long fundingPpb, long next) implements OfFeed {}
+    record Mark(int instrument, long mark, long index, long fundingPpb, long next, long receivedNs) implements OfFeed {}
 
     record Feed(int instrument, FeedState state, MarketOrigin origin) implements OfFeed {}
 

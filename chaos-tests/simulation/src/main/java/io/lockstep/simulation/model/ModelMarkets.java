@@ -180,9 +180,10 @@ final class ModelMarkets {
         }
         instrument.mark = mark.mark();
         final long dueNs = instrument.nextFundingNs;
+        final long seenNs = mark.receivedNs() > 0 ? Math.min(mark.receivedNs(), world.nowNs) : world.nowNs;
         for (ModelShard shard : world.shards.values()) {
             if (shard.instrument == instrument && !instrument.isSpot() && dueNs > 0 && mark.next() > dueNs) {
-                shard.funding.onFundingTime(world, Math.min(dueNs, world.nowNs), instrument.fundingPpb);
+                shard.funding.onFundingTime(world, dueNs <= world.nowNs ? dueNs : seenNs, instrument.fundingPpb);
             }
         }
         instrument.fundingPpb = mark.fundingPpb();
