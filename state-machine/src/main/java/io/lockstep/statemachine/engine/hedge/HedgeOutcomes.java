@@ -39,11 +39,12 @@ final class HedgeOutcomes {
 
     /** Keeps the other leg's price from the moment at which this leg's unresolved immediate orders began. */
     static void notePartnerPrice(HedgedPosition position, HedgeLeg leg) {
-        if (!position.hasPhase() || leg.liveUnits(Side.BUY) + leg.liveUnits(Side.SELL) == 0) {
+        final long liveUnits = position.hasPhase() ? leg.liveUnits(Side.BUY) + leg.liveUnits(Side.SELL) : 0;
+        for (PendingPeak peak : leg.pendingPeaks) {
+            peak.resolve(leg.units(), liveUnits);
+        }
+        if (liveUnits == 0) {
             leg.partnerTicksWhenSent = 0;
-            for (PendingPeak peak : leg.pendingPeaks) {
-                peak.resolve(leg.units());
-            }
         } else if (leg.partnerTicksWhenSent == 0) {
             leg.partnerTicksWhenSent = position.partner(leg).ticksAtBasis();
         }

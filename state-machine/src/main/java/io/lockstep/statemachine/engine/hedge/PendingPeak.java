@@ -33,22 +33,30 @@ final class PendingPeak {
         }
     }
 
-    /** The orders have ended. Only the gain of the quantity that did not fill was real. */
-    void resolve(long newLegUnits) {
+    /**
+     * Confirms the gain of the quantity that has ended without a fill. It does not wait for the leg's other orders,
+     * because one may stay in doubt for long, and the fill of a replacement would meanwhile remove a real gain.
+     */
+    void resolve(long newLegUnits, long liveUnits) {
         if (peakUnits == NONE) {
             return;
         }
-        final long filledUnits = Math.min(openUnits, Math.abs(newLegUnits - legUnits));
-        final long units = Money.sum(peakUnits, -Money.multiplyDivide(gainUnits, filledUnits, openUnits));
-        if (filledUnits < openUnits && units > confirmedUnits) {
+        final long unfilledUnits = Math.max(0, openUnits - Math.abs(newLegUnits - legUnits));
+        final long restUnits = Math.min(unfilledUnits, liveUnits);
+        peakUnits = Money.sum(peakUnits, -Money.multiplyDivide(gainUnits, openUnits - unfilledUnits, openUnits));
+        gainUnits = Money.multiplyDivide(gainUnits, restUnits, openUnits);
+        openUnits = restUnits;
+        legUnits = newLegUnits;
+        final long units = Money.sum(peakUnits, -gainUnits);
+        if (restUnits < unfilledUnits && units > confirmedUnits) {
             confirmedUnits = units;
             confirmedDay = day;
         }
-        peakUnits = NONE;
-        day = 0;
-        gainUnits = 0;
-        openUnits = 0;
-        legUnits = 0;
+        if (restUnits == 0) {
+            peakUnits = NONE;
+            day = 0;
+            legUnits = 0;
+        }
     }
 
     long confirmedUnits(long fromDay) {
