@@ -123,12 +123,13 @@ final class LossWatch {
         final Range certain = new Range(Math.min(pnl.min, atOwnPrices(scope, step.state())), pnl.max);
         final long day = step.state().clock().nowNs() / DAY_NS;
         final Range unbooked = unbookedHedges(scope, step.state());
+        final long peakUnits = Math.min(certain.min + unbooked.min, pnl.min + unbookedUnits(scope, step.state()));
         final Baseline now = new Baseline(
                 day,
                 0,
                 pnl.min + unbooked.min,
                 certain.plus(unbooked.min, unbooked.max),
-                certain.plus(unbooked.min, 0));
+                new Range(peakUnits, certain.max));
         final Baseline baseline = baselines.merge(new Key(scope.kind(), scope.id()), now, Baseline::next);
         check(scope, RiskLimit.DAILY_LOSS_UNITS, StateCause.DAILY_LOSS, baseline.start.less(pnl), step);
         check(scope, RiskLimit.DRAWDOWN_UNITS, StateCause.DRAWDOWN, baseline.peak.less(pnl), step);
@@ -152,6 +153,26 @@ final class LossWatch {
             }
         }
         return sum;
+    }
+
+    /**
+     * The PnL of all unbooked fills on the shards of hedged legs, because a peak that the venue never had need not
+     * count. It is 0 for a strategy, because the fills may belong to another owner.
+     */
+    private long unbookedUnits(RiskScope scope, EngineState state) {
+        final Map<Integer, Owner> byShard = new HashMap<>();
+        for (Owner leg : legsOf(state, _ -> true)) {
+            if (scope.kind() != Scope.STRATEGY && leg.isIn(scope.kind(), scope.id(), evidence.markets())) {
+                byShard.put(leg.shardId(), leg);
+            }
+        }
+        long units = 0;
+        for (Owner leg : byShard.values()) {
+            for (VenueFills.Unbooked fill : evidence.fills().unbooked(leg.shardId())) {
+                units += evidence.market(leg).valueUnits(evidence.ticks(leg) - fill.priceTicks(), fill.lots());
+            }
+        }
+        return units;
     }
 
     private void check(RiskScope scope, RiskLimit limit, StateCause cause, Range loss, Step step) {
