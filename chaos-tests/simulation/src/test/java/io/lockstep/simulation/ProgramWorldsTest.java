@@ -63,6 +63,9 @@ final class ProgramWorldsTest {
                 310_274, // another strategy's leverage request blocked the hedge of an open slice
                 321_408, // the fill that opened a position caused a halt, which cancelled its OCO target
                 322_096, // a real peak during an unresolved hedge never counted
+                330_186, // funding was dated by a mark price that reached the log late
+                330_671, // an unbooked fill had already lost what the check counted as a peak
+                330_922, // under fill hedging, a new stop waited for a trade that never began
                 700_290 // a later withdrawal hid one from a gateway's outage
             })
     void shouldPassAWorldThatOnceFailed(long seed) {
