@@ -36,7 +36,9 @@ final class ModelFunding {
             now.merge(ModelWorld.OPERATORS, each.units(), BigInteger::subtract);
         });
         changes.forEach(change -> now.merge(change.owner, change.units.negate(), BigInteger::add));
-        final long changeNs = timeNs + (payments.stream().anyMatch(each -> each.timeNs == timeNs) ? 1 : 0);
+        final boolean isLater = payments.stream().anyMatch(each -> each.timeNs == timeNs)
+                && payments.stream().noneMatch(each -> each.timeNs == timeNs && lacksPosition(each));
+        final long changeNs = timeNs + (isLater ? 1 : 0);
         payments.stream().filter(each -> each.timeNs >= changeNs).forEach(each -> book(world, each, -1));
         now.forEach((owner, units) -> changes.add(new Change(changeNs, owner, units)));
         payments.stream().filter(each -> each.timeNs >= changeNs).forEach(each -> book(world, each, 1));
@@ -46,9 +48,9 @@ final class ModelFunding {
         final @Nullable Payment last = payments.isEmpty() ? null : payments.getLast();
         if (last != null && last.amount == 0 && last.timeNs == scheduledNs(timeNs)) {
             book(world, payments.removeLast(), -1);
-            add(world, new Payment(timeNs, amount, last.ratePpb, last.mark));
+            add(world, dated(timeNs, amount, last.ratePpb, last.mark));
         } else {
-            add(world, new Payment(timeNs, amount, shard.instrument.fundingPpb, shard.instrument.mark));
+            add(world, dated(timeNs, amount, shard.instrument.fundingPpb, shard.instrument.mark));
         }
     }
 
@@ -61,6 +63,16 @@ final class ModelFunding {
     int paidSide(long timeNs) {
         return held(held(timeNs, 0).signum() != 0 ? timeNs : scheduledNs(timeNs) - 1, 0)
                 .signum();
+    }
+
+    private Payment dated(long timeNs, long amount, long ratePpb, long mark) {
+        final Payment payment = new Payment(timeNs, amount, ratePpb, mark);
+        final boolean isLater = error(payment, timeNs + 1).compareTo(error(payment, timeNs)) < 0;
+        return isLater ? new Payment(timeNs + 1, amount, ratePpb, mark) : payment;
+    }
+
+    private boolean lacksPosition(Payment payment) {
+        return payment.amount != 0 && paidSide(payment.timeNs) == 0;
     }
 
     private void add(ModelWorld world, Payment payment) {

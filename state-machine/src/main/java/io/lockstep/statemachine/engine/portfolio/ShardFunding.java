@@ -66,18 +66,26 @@ public final class ShardFunding {
         if (!isByTime()) {
             return;
         }
-        long changeNs = timeNs;
-        for (int at = 0; at < payments.length; at += FIELDS) {
-            if (payments[at + TIME_NS] == timeNs && timeNs > 0) {
-                changeNs++; // where the times are equal, the order of the reports decides
-                break;
-            }
-        }
+        final long changeNs = changeNs(timeNs);
         divideFrom(changeNs, -1);
         for (Owner owner = first(); owner != null; owner = owner.next) {
             owner.history().record(changeNs, shard.owners().units(owner.id()));
         }
         divideFrom(changeNs, 1);
+    }
+
+    /** A change at a known funding time counts as later, unless the venue has paid for a position that is missing. */
+    private long changeNs(long timeNs) {
+        long changeNs = timeNs;
+        for (int at = 0; at < payments.length; at += FIELDS) {
+            if (payments[at + TIME_NS] == timeNs && timeNs > 0) {
+                if (payments[at + AMOUNT] != 0 && unitsAt(heldNs(at), 0) == 0) {
+                    return timeNs;
+                }
+                changeNs = timeNs + 1;
+            }
+        }
+        return changeNs;
     }
 
     /** Whether the histories end with the owners' current positions. */
@@ -111,6 +119,10 @@ public final class ShardFunding {
             payments[AMOUNT] = amountUnits;
         } else {
             add(timeNs, amountUnits, shard.book().fundingRatePpb());
+        }
+        // A mark price can overtake a fill of the same time, so the amount decides whether such fills count.
+        if (errorUnits(0, unitsAt(timeNs + 1, 0)) < errorUnits(0, unitsAt(timeNs, 0))) {
+            payments[TIME_NS]++;
         }
         divide(0, 1);
     }
