@@ -144,6 +144,8 @@ final class PortfolioExits extends ExitOrders {
             if (!awaitsEntry(leg, targetSide, entry)) {
                 reportRemainder(leg);
                 exits.clearLevels();
+            } else if (side == 0 && isHedgedLeg(leg)) {
+                reportRemainder(leg); // the stop may be new, and a price can make the remainder closable
             }
         }
         final boolean isBeingClosed =
@@ -159,6 +161,12 @@ final class PortfolioExits extends ExitOrders {
         if (leg.hasClosableRemainder()) {
             closeRemainder(leg, working);
         }
+    }
+
+    /** Such a leg can wait for its entry with neither an order nor a timer, so no further pass need follow. */
+    private static boolean isHedgedLeg(PortfolioLeg leg) {
+        final HedgedPosition hedge = leg.hedge();
+        return hedge != null && hedge.hasPhase();
     }
 
     /** Whether the leg is flat within a hedged trade, which may buy it back. Its trailing stop then continues. */
