@@ -66,6 +66,8 @@ final class ProgramWorldsTest {
                 330_186, // funding was dated by a mark price that reached the log late
                 330_671, // an unbooked fill had already lost what the check counted as a peak
                 330_922, // under fill hedging, a new stop waited for a trade that never began
+                340_051, // a remainder became closable, but its new stop got no order
+                340_102, // a mark price overtook a fill of the same time as the funding
                 700_290 // a later withdrawal hid one from a gateway's outage
             })
     void shouldPassAWorldThatOnceFailed(long seed) {
