@@ -60,7 +60,7 @@ final class DiscoveryTest {
             assertThat(Cli.run(new DiscoverMain(), "prod", "--zookeeper", servers)
                             .expect(0))
                     .containsPattern("prod +member-0 +127.0.0.1 +http://127.0.0.1:");
-            assertThat(show("prod").expect(0)).contains("BTCUSDT");
+            assertThat(show("prod").expect(0)).contains("BTC/USDT at Binance");
             assertThat(show("prd").expect(2)).contains("Registered cells: prod");
 
             Objects.requireNonNull(processes.get("edge")).stop();
