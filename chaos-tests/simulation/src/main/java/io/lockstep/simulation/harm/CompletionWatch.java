@@ -19,6 +19,7 @@ import io.lockstep.statemachine.engine.hedge.HedgeSetting;
 import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import io.lockstep.statemachine.headline.HedgeFigures;
@@ -76,10 +77,19 @@ final class CompletionWatch {
             if (intent.kind() == IntentKind.TARGET_LOTS
                     && isBinding
                     && (intent.value() == 0 || !restrained.contains(decision.ownerId()))) {
-                targets.put(
-                        new Owner(intent.shardId(), decision.ownerId()), new Wanted(intent.value(), evidence.nowNs()));
+                final Owner owner = new Owner(intent.shardId(), decision.ownerId());
+                if (!addsDuringWarmUp(owner, intent.value(), state)) {
+                    targets.put(owner, new Wanted(intent.value(), evidence.nowNs()));
+                }
             }
         }
+    }
+
+    /** The strategy API specifies that orders which add to a position are ignored until the instrument is warm. */
+    private boolean addsDuringWarmUp(Owner owner, long targetLots, EngineState state) {
+        final PortfolioLeg leg = owner.shard(state).owners().find(owner.strategyId());
+        final long lots = evidence.lots(owner);
+        return leg != null && !leg.isWarm() && (targetLots > Math.max(0, lots) || targetLots < Math.min(0, lots));
     }
 
     void onStep(Step step) {
