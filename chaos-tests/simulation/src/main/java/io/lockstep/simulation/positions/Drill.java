@@ -16,6 +16,10 @@ import io.lockstep.simulation.world.Programs;
 import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.simulation.world.World;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import io.lockstep.statemachine.engine.portfolio.Target;
 import io.lockstep.statemachine.engine.risk.StateCause;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import java.io.IOException;
@@ -172,11 +176,28 @@ public final class Drill {
         }
         if (world.isAnswered()
                 && world.engine().orders().openCount() == 0
-                && !world.settings().rules().hasPrograms()) {
+                && (!world.settings().rules().hasPrograms() || hasOnlyBackstopsOfTriggeredStops())) {
             unkill();
         }
         console.send(CancelAll.class, "");
         return false;
+    }
+
+    /** A cancellation does not end the close that a portfolio's stop has begun. Its backstop stays until that close passes the kill. */
+    private boolean hasOnlyBackstopsOfTriggeredStops() {
+        final var orders = world.engine().orders();
+        int count = 0;
+        for (int shardId = 0; shardId < world.markets().size(); shardId++) {
+            final Shard shard = world.engine().shards().find(shardId);
+            SyntheticOrder backstop = shard == null ? null : shard.backstops().first();
+            for (; backstop != null; backstop = orders.after(backstop)) {
+                final PortfolioLeg leg = shard.owners().find(backstop.ownerId());
+                if (leg != null && leg.target().closeOut() == Target.CloseOut.EXIT_TRIGGERED) {
+                    count++;
+                }
+            }
+        }
+        return count > 0 && count == orders.backstopCount();
     }
 
     /** Tests the condition after each second. */
