@@ -68,6 +68,8 @@ final class ProgramWorldsTest {
                 330_922, // under fill hedging, a new stop waited for a trade that never began
                 340_051, // a remainder became closable, but its new stop got no order
                 340_102, // a mark price overtook a fill of the same time as the funding
+                343_158, // the drill waited for the backstop of a triggered stop during its kill
+                343_540, // a target during the warm-up was expected to fill
                 700_290 // a later withdrawal hid one from a gateway's outage
             })
     void shouldPassAWorldThatOnceFailed(long seed) {
