@@ -189,9 +189,11 @@ public final class Drill {
         int count = 0;
         for (int shardId = 0; shardId < world.markets().size(); shardId++) {
             final Shard shard = world.engine().shards().find(shardId);
-            SyntheticOrder backstop = shard == null ? null : shard.backstops().first();
-            for (; backstop != null; backstop = orders.after(backstop)) {
-                final PortfolioLeg leg = shard.owners().find(backstop.ownerId());
+            if (shard == null) {
+                continue;
+            }
+            for (SyntheticOrder each = shard.backstops().first(); each != null; each = orders.after(each)) {
+                final PortfolioLeg leg = shard.owners().find(each.ownerId());
                 if (leg != null && leg.target().closeOut() == Target.CloseOut.EXIT_TRIGGERED) {
                     count++;
                 }
