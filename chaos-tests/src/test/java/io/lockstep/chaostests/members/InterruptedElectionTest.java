@@ -98,6 +98,24 @@ final class InterruptedElectionTest {
         tradeOnWithAll();
     }
 
+    /** It keeps announcing commit position 0, which must not keep the others from electing a leader. */
+    @Test
+    void shouldReplaceAWinnerThatReceivesNoPositions() throws IOException {
+        killAll();
+        final Ballot won = ballot(others.getFirst(), others.getLast());
+        final MemberUnderTest winner = won.candidate();
+        for (MemberUnderTest member : List.of(won.voter(), first)) {
+            cluster.network().cutStream(member.id(), winner.id(), FaultyNetwork.CONSENSUS);
+        }
+        endBallot(winner);
+        cluster.awaitMessage(winner, won.voter(), NewLeadershipTermDecoder.TEMPLATE_ID);
+
+        first.start();
+        cluster.awaitLeaderOtherThan(List.of(winner));
+        cluster.network().heal();
+        tradeOnWithAll();
+    }
+
     private void killAll() throws IOException {
         cluster.members().forEach(member -> cluster.network().isolate(member.id()));
         for (MemberUnderTest member : cluster.members()) {

@@ -29,7 +29,8 @@ final class ConsensusMessages implements PacketCheck {
     private final KeptVotes votes;
     private final OutdatedLeader outdated;
     private final ElectionClaims claims;
-    private final UninformedLeader uninformed = new UninformedLeader();
+    private final OwnLog ownLog = new OwnLog();
+    private final UninformedLeader uninformed = new UninformedLeader(ownLog);
     private final ElectionPhase phase;
     private final UnrecordedTerm unrecorded = new UnrecordedTerm();
     private final LeaderStream stream = new LeaderStream();
@@ -43,7 +44,7 @@ final class ConsensusMessages implements PacketCheck {
         this.votes = votes;
         this.phase = phase;
         outdated = new OutdatedLeader(phase);
-        claims = new ElectionClaims(phase);
+        claims = new ElectionClaims(phase, ownLog);
     }
 
     LeaderStream stream() {
@@ -114,6 +115,7 @@ final class ConsensusMessages implements PacketCheck {
                 stream.onCommit(packet, offset, message);
                 outdated.onCommit(packet, offset, message);
                 votes.onCommit(packet, offset, message);
+                uninformed.onCommit(packet, offset, message);
             }
             default -> {} // says nothing of either
         }
@@ -121,16 +123,19 @@ final class ConsensusMessages implements PacketCheck {
 
     private void onDeparture(UnsafeBuffer packet, int offset, MessageHeaderDecoder message) {
         switch (message.templateId()) {
-            case CanvassPositionDecoder.TEMPLATE_ID -> {
-                uninformed.onLooking(packet, offset, message);
-                claims.onOwnCanvass(packet, offset, message);
-            }
+            case CanvassPositionDecoder.TEMPLATE_ID -> ownLog.onCanvass(packet, offset, message);
             case AppendPositionDecoder.TEMPLATE_ID -> {
                 votes.onAcknowledgement(packet, offset, message);
                 unrecorded.onAcknowledgement(packet, offset, message);
             }
-            case VoteDecoder.TEMPLATE_ID -> votes.onVote(packet, offset, message);
-            case RequestVoteDecoder.TEMPLATE_ID -> votes.onCandidacy(packet, offset, message);
+            case VoteDecoder.TEMPLATE_ID -> {
+                ownLog.onVote(packet, offset, message);
+                votes.onVote(packet, offset, message);
+            }
+            case RequestVoteDecoder.TEMPLATE_ID -> {
+                ownLog.onVoteRequest(packet, offset, message);
+                votes.onCandidacy(packet, offset, message);
+            }
             case NewLeadershipTermDecoder.TEMPLATE_ID -> outdated.onLeading(packet, offset, message);
             default -> {} // needs no check
         }

@@ -1,6 +1,5 @@
 package io.lockstep.clusternode.aeron;
 
-import io.aeron.Aeron;
 import io.aeron.cluster.codecs.CanvassPositionDecoder;
 import io.aeron.cluster.codecs.CanvassPositionEncoder;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
@@ -19,38 +18,31 @@ final class ElectionClaims {
     private final VoteDecoder vote = new VoteDecoder();
     private final VoteEncoder cappedVote = new VoteEncoder();
     private final ElectionPhase phase;
+    private final OwnLog ownLog;
 
-    private long ownTerm = Aeron.NULL_VALUE;
-    private long ownPosition;
-
-    ElectionClaims(ElectionPhase phase) {
+    ElectionClaims(ElectionPhase phase, OwnLog ownLog) {
         this.phase = phase;
-    }
-
-    void onOwnCanvass(UnsafeBuffer packet, int offset, MessageHeaderDecoder header) {
-        canvass.wrap(packet, offset + MessageHeaderDecoder.ENCODED_LENGTH, header.blockLength(), header.version());
-        ownTerm = canvass.logLeadershipTermId();
-        ownPosition = canvass.logPosition();
+        this.ownLog = ownLog;
     }
 
     void onCanvass(UnsafeBuffer packet, int offset, MessageHeaderDecoder header) {
         final int body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
         canvass.wrap(packet, body, header.blockLength(), header.version());
-        if (canvass.logPosition() <= ownPosition) {
+        if (canvass.logPosition() <= ownLog.position()) {
             return;
         }
         cappedCanvass.wrap(packet, body);
         switch (phase.get()) {
             case INIT, CANVASS, NOMINATE -> {
-                cappedCanvass.logPosition(ownPosition);
-                if (canvass.logLeadershipTermId() >= ownTerm) {
+                cappedCanvass.logPosition(ownLog.position());
+                if (canvass.logLeadershipTermId() >= ownLog.term()) {
                     // Logs compare by term first, so the longer log still wins and this member does not stand against
                     // it.
                     cappedCanvass.logLeadershipTermId(canvass.logLeadershipTermId() + 1);
                 }
             }
             case CANDIDATE_BALLOT, LEADER_LOG_REPLICATION, LEADER_REPLAY, LEADER_INIT ->
-                cappedCanvass.logPosition(ownPosition);
+                cappedCanvass.logPosition(ownLog.position());
             default -> {} // a follower discards positions before it stands again, and a leader has recorded its term
         }
     }
@@ -59,8 +51,8 @@ final class ElectionClaims {
     void onVote(UnsafeBuffer packet, int offset, MessageHeaderDecoder header) {
         final int body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
         vote.wrap(packet, body, header.blockLength(), header.version());
-        if (vote.logPosition() > ownPosition) {
-            cappedVote.wrap(packet, body).logPosition(ownPosition);
+        if (vote.logPosition() > ownLog.position()) {
+            cappedVote.wrap(packet, body).logPosition(ownLog.position());
         }
     }
 }

@@ -7,13 +7,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.client.ClusterException;
+import io.aeron.cluster.codecs.BooleanType;
 import io.aeron.cluster.codecs.CanvassPositionEncoder;
+import io.aeron.cluster.codecs.CommitPositionDecoder;
 import io.aeron.cluster.codecs.CommitPositionEncoder;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
 import io.aeron.cluster.codecs.NewLeadershipTermEncoder;
 import io.aeron.cluster.codecs.RequestVoteEncoder;
+import io.aeron.cluster.codecs.VoteDecoder;
+import io.aeron.cluster.codecs.VoteEncoder;
 import io.lockstep.process.driver.PacketCheck;
 import java.io.File;
 import java.io.IOException;
@@ -26,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** {@link OutdatedLeader} and {@link UninformedLeader}, in the packets between members. */
+/** {@link OutdatedLeader}, {@link UninformedLeader} and {@link OwnLog}, in the packets between members. */
 final class NewLeadersTest {
     private static final long END = 4_096;
 
@@ -69,6 +73,40 @@ final class NewLeadersTest {
         final CanvassPositionEncoder message = new CanvassPositionEncoder().wrapAndApplyHeader(packet, MESSAGE, header);
         frame(packet, message.logPosition(logPosition).encodedLength());
         messages.leaves(packet, LENGTH);
+    }
+
+    private void requestVotes(long logPosition) {
+        election.set(ElectionState.CANDIDATE_BALLOT.code());
+        final RequestVoteEncoder message = new RequestVoteEncoder().wrapAndApplyHeader(packet, MESSAGE, header);
+        frame(packet, message.candidateTermId(7).logPosition(logPosition).encodedLength());
+        messages.leaves(packet, LENGTH);
+    }
+
+    private void vote(long logPosition) {
+        final VoteEncoder message = new VoteEncoder().wrapAndApplyHeader(packet, MESSAGE, header);
+        message.candidateTermId(7)
+                .logLeadershipTermId(6)
+                .logPosition(logPosition)
+                .vote(BooleanType.TRUE);
+        frame(packet, message.encodedLength());
+    }
+
+    private long countedPosition(long votersPosition) {
+        vote(votersPosition);
+        messages.check(packet, LENGTH);
+        return new VoteDecoder()
+                .wrapAndApplyHeader(packet, MESSAGE, new MessageHeaderDecoder())
+                .logPosition();
+    }
+
+    private boolean isHeartbeat(long committed) {
+        final CommitPositionEncoder message = new CommitPositionEncoder().wrapAndApplyHeader(packet, MESSAGE, header);
+        frame(packet, message.leadershipTermId(7).logPosition(committed).encodedLength());
+        messages.check(packet, LENGTH);
+        return new CommitPositionDecoder()
+                        .wrapAndApplyHeader(packet, MESSAGE, new MessageHeaderDecoder())
+                        .leadershipTermId()
+                == 7;
     }
 
     private int arrivingSchema() {
@@ -147,5 +185,32 @@ final class NewLeadersTest {
         assertThat(follows(0, 0)).isTrue();
         look(0);
         assertThat(follows(END, 0)).isTrue();
+    }
+
+    @Test
+    void shouldTakeNoHeartbeatFromALeaderThatItIgnores() {
+        look(END);
+        assertThat(isHeartbeat(0)).isFalse();
+        assertThat(isHeartbeat(END)).isTrue();
+        look(0);
+        assertThat(isHeartbeat(0)).isTrue();
+    }
+
+    @Test
+    void shouldCountVotersUpToItsOwnLogIfItsLastCanvassIsOutdated() {
+        look(0);
+        requestVotes(END);
+        assertThat(countedPosition(END - 64)).isEqualTo(END - 64);
+        look(2 * END);
+        requestVotes(END);
+        assertThat(countedPosition(2 * END)).isEqualTo(END);
+    }
+
+    @Test
+    void shouldNotFollowAnUninformedLeaderIfItsLastCanvassIsOutdated() {
+        look(0);
+        vote(END);
+        messages.leaves(packet, LENGTH);
+        assertThat(follows(END, 0)).isFalse();
     }
 }
