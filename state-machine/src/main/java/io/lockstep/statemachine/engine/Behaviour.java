@@ -385,8 +385,8 @@ public enum Behaviour {
             "A stop went to a gateway whose machine had failed, and was then in doubt for 13 s. After a lost message, a new lease holder sent entries to OKX with cross margin instead of isolated margin."),
     COMPLETE_EXITS(
             11,
-            "A close of a whole shard also takes what a cancelled entry still fills. A trade that another owner ends stays closed, even if its own close had begun or it was below the minimum order. A limit target waits in the engine if a farther one leaves it less than the minimum order. A portfolio's entries do not wait for a failing stop or take-profit of another leg. An OCO keeps its limit target if the fill that opens its position causes a halt.",
-            "The close left that quantity with another owner. A target that had waited behind a reversal opened the trade again. The limit target missed its price. The entries waited for as long as the exit failed. The halt cancelled the target as an entry."),
+            "A close of a whole shard also takes what a cancelled entry still fills. A trade that another owner ends stays closed, even if its own close had begun or it was below the minimum order. A limit target waits in the engine if a farther one leaves it less than the minimum order. A portfolio's entries do not wait for a failing stop or take-profit of another leg. An OCO keeps its limit target if the fill that opens its position causes a halt. Due exits report quantity changes.",
+            "The close left that quantity with another owner. A target that had waited behind a reversal opened the trade again. The limit target missed its price. The entries waited while the exit failed. The halt cancelled the target."),
     FUNDING_FORECASTS(
             11,
             "spot-perp and perp-perp have the parameter forecastNs. If it is set, they forecast funding from its average, and close only if the expected loss exceeds the fees of a round trip.",

@@ -115,6 +115,10 @@ public final class StopChecker {
         outputs(BotLeaseInfoDecoder.TEMPLATE_ID)
                 .forEach(each -> bots.onResponse(input, each.as(new BotLeaseInfoDecoder())));
         afterOutputs.run();
+        final boolean isReviewDue = !outputs.isEmpty() || cell.verdicts.nowNs() - reviewedNs >= REVIEW_EVERY_NS;
+        if (isReviewDue && cell.level <= OUTCOME_LEVEL) {
+            targets.noteUnpublishedQuantities(view);
+        }
         cell.level = view.level();
 
         if (!cell.setup.checksFromStart()
@@ -125,7 +129,7 @@ public final class StopChecker {
             cell.shards.forEach(shard -> LevelRaise.apply(cell, shard, view));
             cell.verdicts.exempt(Exemption.EARLIER_LEVEL);
         }
-        if (!outputs.isEmpty() || cell.verdicts.nowNs() - reviewedNs >= REVIEW_EVERY_NS) {
+        if (isReviewDue) {
             review(view);
         }
         outputs.clear();

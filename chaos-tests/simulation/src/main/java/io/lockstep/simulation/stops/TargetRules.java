@@ -13,6 +13,15 @@ record TargetRules(CellRecord cell) {
     private static final Duty EXECUTE =
             new Duty(Checker.TARGETED, 3 * VirtualTime.SECOND, "has reached its price, but does not fill (rule 8)");
 
+    /** Before level 11, a take-profit that keeps waiting shrinks with its position without an event. */
+    void noteUnpublishedQuantities(UserView view) {
+        for (ShardRecord shard : cell.shards) {
+            shard.orders()
+                    .filter(each -> isTakeProfit(each) && each.isWaiting && view.isOpen(each.id))
+                    .forEach(each -> each.unfilledLots = view.order(each.id).leavesLots());
+        }
+    }
+
     void review(Holding holding, UserView view) {
         for (Order target : holding.orders) {
             if (isTakeProfit(target) && !target.isReleased && !target.isObsolete && target.expiresNs == 0) {

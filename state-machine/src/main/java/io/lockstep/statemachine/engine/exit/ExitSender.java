@@ -69,14 +69,31 @@ final class ExitSender {
     }
 
     /** Rule 4: a triggered stop shrinks with its position, and so covers no later purchase. */
-    static void shrinkWithPosition(SyntheticOrder stop) {
+    void shrinkWithPosition(SyntheticOrder stop) {
         final long lots = Math.max(Holdings.lots(stop), stop.reservedLots());
         if (lots > 0 && lots < stop.leavesLots() && stop.purpose().extraLots() == 0 && !Claims.awaitsEntry(stop)) {
             OrderEdits.setQuantityLots(stop, stop.filledLots() + lots);
+            publishQuantity(stop);
+        }
+    }
+
+    private void publishQuantity(SyntheticOrder exit) {
+        if (exit.shard().owners().completeExits()) {
+            worker.publishPurpose(exit);
         }
     }
 
     void send(SyntheticOrder exit) {
+        final long quantityLots = exit.quantityLots();
+        final RejectReason reason = exit.reason();
+        sendOrWait(exit);
+        // An exit that keeps waiting for the same reason has had no event with its new quantity.
+        if (exit.quantityLots() != quantityLots && exit.isReady() && exit.reason() == reason) {
+            publishQuantity(exit);
+        }
+    }
+
+    private void sendOrWait(SyntheticOrder exit) {
         while (sendOrAdapt(exit)) {
             if (!passes.admits(PassLimit.Loop.EXITS, exit.shard())) {
                 pause(exit, RejectReason.NONE, SECOND_NS);

@@ -124,7 +124,7 @@ final class Reconciler {
                     && order.goal() == SyntheticOrder.Goal.FILL) {
                 sender.reviewResting(order);
             } else if (order.role() == OrderRole.STOP && order.isReady() && !isDue(order)) {
-                ExitSender.shrinkWithPosition(order);
+                sender.shrinkWithPosition(order);
             }
             hasDueExits |= isDue(order);
             backstops.onOrder(order);

@@ -382,7 +382,7 @@ public final class OrderWorker {
         listener.onOrder(order);
     }
 
-    /** Reports a new role or division to the log's readers. The order's strategy is not called. */
+    /** Reports a new role, division or quantity to the log's readers. The order's strategy is not called. */
     public void publishPurpose(SyntheticOrder order) {
         out.orderChanged(order);
     }
