@@ -70,6 +70,7 @@ final class ProgramWorldsTest {
                 340_102, // a mark price overtook a fill of the same time as the funding
                 343_158, // the drill waited for the backstop of a triggered stop during its kill
                 343_540, // a target during the warm-up was expected to fill
+                350_897, // a target that shrinks while it waits
                 700_290 // a later withdrawal hid one from a gateway's outage
             })
     void shouldPassAWorldThatOnceFailed(long seed) {
