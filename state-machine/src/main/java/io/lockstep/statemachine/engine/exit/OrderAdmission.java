@@ -82,6 +82,7 @@ final class OrderAdmission implements ExitPolicy.Admission {
     /** Another owner may have changed the leverage since the strategy's request, which its entry therefore repeats. */
     private boolean obtainsLeverage(Shard shard, int senderId, OrderTerms terms) {
         if (!SharedLeverage.differsFor(shard, senderId)
+                || !SharedLeverage.appliesTo(shard, senderId, terms.purpose().hedgeRole())
                 || terms.purpose().role().reduces()
                 || terms.quantityLots() <= Claims.freeLots(shard, senderId, terms.side())) {
             return true;

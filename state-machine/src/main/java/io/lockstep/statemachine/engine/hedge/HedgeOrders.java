@@ -135,7 +135,9 @@ final class HedgeOrders {
         } else if (lots == 0) {
             lots = second.nearestLots(side, second.minUnits(), reduces);
         }
-        return passes(position, second, rules.checkHedge(position, side, lots, newLots));
+        final boolean isPossible = passes(position, second, rules.checkHedge(position, side, lots, newLots));
+        position.isAdmitted |= isPossible && position.hasPhase();
+        return isPossible;
     }
 
     /** After a loss of records, an imbalance may only be a fill that has not been recovered yet. */

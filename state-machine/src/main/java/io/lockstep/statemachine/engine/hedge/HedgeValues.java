@@ -41,6 +41,7 @@ public final class HedgeValues {
             position.first().pendingPeaks[i].visit(visitor);
             position.second().pendingPeaks[i].visit(visitor);
         }
+        position.isAdmitted = visitor.visit(position.isAdmitted ? 1 : 0) != 0;
     }
 
     private static void visitPhase(HedgeLeg leg, Visitor visitor) {

@@ -79,14 +79,17 @@ public final class SharedLeverage {
         return (!isAtVenue || shard.leverageRequest().isPending()) && isUsedByOthers(shards, shard, ownerId);
     }
 
-    /** Whether an entry must wait for a request. A hedge does not wait for settings that the venue already has. */
-    public static boolean delaysEntry(Shard shard, int ownerId, HedgeRole role) {
-        final LeverageRequest request = shard.leverageRequest();
-        if (!request.isPending()) {
-            return false;
-        }
+    /**
+     * Whether requests apply to an entry. They do not apply to an order that restores the balance after a slice: the leverage was
+     * checked when that slice was admitted.
+     */
+    public static boolean appliesTo(Shard shard, int ownerId, HedgeRole role) {
         final HedgedPosition position = role == HedgeRole.HEDGE ? shard.owners().hedge(ownerId) : null;
-        return position == null || !position.hasPhase() || !request.isMetBy(shard);
+        return position == null || !position.isAdmitted();
+    }
+
+    public static boolean delaysEntry(Shard shard, int ownerId, HedgeRole role) {
+        return shard.leverageRequest().isPending() && appliesTo(shard, ownerId, role);
     }
 
     /** For the operator, who sets the leverage of all other strategies, only those with their own request count. */
@@ -126,16 +129,18 @@ public final class SharedLeverage {
 
     /**
      * Its next slice, or the hedge of one, needs the settings that the shard has now. An owner without a request
-     * accepts any settings until its first order. From then on, a pending change would block the hedge.
+     * accepts any settings until its first order. From then on, no other owner may change the terms of the hedge.
      */
     private static boolean isEnteringHedge(Shard shard, Owner owner) {
         final HedgedPosition position = owner.hedge();
-        if (position == null || !position.hasPhase() || differsFor(shard, owner.id())) {
+        if (position == null || !position.hasPhase()) {
             return false;
         }
         return !position.first().isIdle()
                 || !position.first().isFlat()
-                || (owner.leverage() != 0 && (position.phase() != Phase.FLAT || position.hedgesFills()));
+                || (owner.leverage() != 0
+                        && !differsFor(shard, owner.id())
+                        && (position.phase() != Phase.FLAT || position.hedgesFills()));
     }
 
     private static boolean isUsedByOthers(Shard shard, int ownerId) {
