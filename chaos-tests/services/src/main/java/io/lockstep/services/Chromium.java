@@ -50,6 +50,7 @@ public final class Chromium implements AutoCloseable {
                 "--remote-debugging-port=0",
                 "--user-data-dir=" + profile,
                 "--disable-gpu",
+                "--force-prefers-reduced-motion", // without a GPU, one endless animation takes most of a core
                 "--disable-dev-shm-usage", // containers have little of it, and the cell needs that
                 "--disable-quic",
                 "--no-first-run",

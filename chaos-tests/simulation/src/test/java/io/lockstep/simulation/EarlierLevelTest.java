@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 @Timeout(300)
 final class EarlierLevelTest {
+    @Tag("long")
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
             a stop oversells after a partial close      |   42 | EXITED      | stop .* but may trade only
@@ -38,6 +39,7 @@ final class EarlierLevelTest {
                 .anyMatch(each -> each.what().matches(message + ".*"));
     }
 
+    @Tag("long")
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
             exited() cancels the strategy's close  |   38 | FINISHED  | exit of strategy 5 .* does not finish

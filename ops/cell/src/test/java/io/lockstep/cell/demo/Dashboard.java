@@ -64,11 +64,15 @@ final class Dashboard {
         final long untilNs = System.nanoTime() + PATIENCE_NS;
         while (!ask("Boolean(await (" + condition + "))").equals("true")) {
             assertThat(System.nanoTime())
-                    .as("%s; the page says: %s", condition, ask("document.body.innerText"))
+                    .withFailMessage(() -> "timeout for " + condition + "; the page shows: " + text())
                     .isLessThan(untilNs);
             instead.poll();
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
         }
+    }
+
+    private String text() {
+        return ask("document.body.innerText");
     }
 
     static String shows(String text) {
@@ -88,7 +92,7 @@ final class Dashboard {
         final long untilNs = System.nanoTime() + PATIENCE_NS;
         while (!page.click(label)) {
             assertThat(System.nanoTime())
-                    .as("a button \"%s\"; the page says: %s", label, ask("document.body.innerText"))
+                    .withFailMessage(() -> "no button \"" + label + "\"; the page shows: " + text())
                     .isLessThan(untilNs);
             meanwhile.poll();
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
