@@ -136,6 +136,7 @@ test_stages() {
     beside test_simulation test_packages '!io/lockstep/'{simulation,cell,chaostests,benchmarks,compatibility} || status=1
     echo "Testing cells"
     test_packages io/lockstep/cell || status=1
+    test_python_cell || status=1
     echo "Testing faults, compatibility and Python"
     beside check_python test_packages io/lockstep/{chaostests,benchmarks,compatibility} '!io/lockstep/chaostests/chaos' || status=1
     echo "Testing the reference cell in containers"
@@ -157,7 +158,12 @@ test_simulation() {
 }
 
 check_python() {
-    "$home/gateway-ingress/python/check" ${is_quick:+--quick}
+    PYTEST_ADDOPTS="--ignore=tests/demo_cell ${PYTEST_ADDOPTS:-}" "$home/gateway-ingress/python/check" ${is_quick:+--quick}
+}
+
+# Beside another cell, two slow cores are too few for this one, and it loses its leader.
+test_python_cell() {
+    "$home/gateway-ingress/python/check" pytest -m 'not long' --junitxml=target/surefire-reports/TEST-pytest-cell.xml tests/demo_cell
 }
 
 # beside FUNCTION COMMAND…   runs both at once, prints the function's output last, and fails if either does.

@@ -93,6 +93,7 @@ final class TestCommandTest {
         assertThat(repository.run(0, "./lockstep test --all"))
                 .doesNotContain("Left out", "check-web.skip")
                 .contains("verify -DskipTests", "dependency:build-classpath", "JavaLint", "python\n", "TestSummary")
+                .containsSubsequence("Testing cells", "python pytest", "tests/demo_cell", "Testing faults")
                 .contains(
                         "io/lockstep/simulation/**", "-Dtest=io/lockstep/cell/**", "-Dtest=io/lockstep/chaostests/**");
     }

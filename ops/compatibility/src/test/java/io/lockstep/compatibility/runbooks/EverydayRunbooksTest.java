@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** init, up, trade, upgrade, the emergency stop and an audit, on one cell with three hosts. */
 @Tag("slow")
+@Tag("long")
 final class EverydayRunbooksTest {
     @Test
     void shouldKeepAnOrderThroughAnUpgradeAndCancelItWithABrokenFile(@TempDir Path directory) throws Exception {
