@@ -5,6 +5,7 @@ import io.lockstep.statemachine.engine.budget.BudgetDesk;
 import io.lockstep.statemachine.engine.calculation.CalculationDesk;
 import io.lockstep.statemachine.engine.deployment.DeploymentDesk;
 import io.lockstep.statemachine.engine.deployment.Deployments;
+import io.lockstep.statemachine.engine.hedge.DayStartFills;
 import io.lockstep.statemachine.engine.hedge.HedgeDesk;
 import io.lockstep.statemachine.engine.hedge.UnresolvedHedges;
 import io.lockstep.statemachine.engine.hook.HookDesk;
@@ -117,7 +118,9 @@ public final class Engine implements Inputs {
     private final MarginWatch marginWatch;
 
     public Engine(Outputs out, StrategyFactory strategyFactory, ExitParts.Factory legacy, ExitParts.Factory today) {
-        strategies = new StrategyRuntime(limits, levels, clock, timers, orders, proposals, out, strategyFactory);
+        final DayStartFills dayStarts = new DayStartFills(scopes, valuation);
+        strategies =
+                new StrategyRuntime(limits, levels, clock, timers, orders, proposals, dayStarts, out, strategyFactory);
         outbox = new Outbox(clock, out, levels, policies, sessions);
         final Portfolio portfolio = new Portfolio(shards, strategies.registry(), valuation, valuation.sums());
         final Margins margins = new Margins(valuation, valuation.sums());

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.hedge;
 
+import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Instrument;
@@ -11,6 +12,7 @@ import io.lockstep.statemachine.engine.portfolio.NextExits;
 import io.lockstep.statemachine.engine.portfolio.OrderSizes;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.risk.Scope;
+import io.lockstep.statemachine.engine.risk.Valuation;
 import org.jspecify.annotations.Nullable;
 
 /** One leg of a hedged position. Its signed units are 10^-8 of the larger of the two base assets: of 1000SHIB, if the other is SHIB. */
@@ -44,6 +46,8 @@ public final class HedgeLeg {
     /** By kind of scope: a leg counts towards one scope of each kind. */
     final PendingPeak[] pendingPeaks = new PendingPeak[Scope.values().length];
 
+    final PendingDayStart[] pendingDayStarts = new PendingDayStart[Scope.values().length];
+
     final long[] nextExits = new long[NextExits.FIELDS];
 
     HedgeLeg(Shard shard, Shard other, int ownerId) {
@@ -53,6 +57,7 @@ public final class HedgeLeg {
         knownUnits = units();
         for (int i = 0; i < pendingPeaks.length; i++) {
             pendingPeaks[i] = new PendingPeak();
+            pendingDayStarts[i] = new PendingDayStart();
         }
     }
 
@@ -95,13 +100,42 @@ public final class HedgeLeg {
 
     /** Unlike {@link #inFlightUnits}, it leaves out an order that waits for a retry, which cannot fill. */
     long liveUnits(Side side) {
+        return liveUnits(side, Long.MAX_VALUE);
+    }
+
+    long liveUnits(Side side, long lastOrderId) {
         long lots = 0;
         for (SyntheticOrder order = firstOrder(); order != null; order = nextOrder(order)) {
-            if (order.side() == side && order.terms().isImmediate() && !order.isBackstop()) {
+            if (order.orderId() <= lastOrderId && isImmediate(order, side)) {
                 lots += order.attempt().liveLots();
             }
         }
         return unitsOf(lots);
+    }
+
+    static boolean isImmediate(SyntheticOrder order, Side side) {
+        return order.side() == side && order.terms().isImmediate() && !order.isBackstop();
+    }
+
+    /** The highest id of its open orders; 0 if there are none. */
+    long lastOrderId() {
+        long orderId = 0;
+        for (SyntheticOrder order = firstOrder(); order != null; order = nextOrder(order)) {
+            orderId = Math.max(orderId, order.orderId());
+        }
+        return orderId;
+    }
+
+    /** The PnL of signed lots between two prices, in the reporting asset; 0 if it is unknown. */
+    long moveUnits(Valuation valuation, long fromTicks, long toTicks, long lots) {
+        final Instrument instrument = shard.instrument();
+        final long fromUnits = instrument.notionalUnits(fromTicks, Math.abs(lots));
+        final long toUnits = instrument.notionalUnits(toTicks, Math.abs(lots));
+        if (fromTicks == 0 || toTicks == 0 || fromUnits == Money.OVERFLOW || toUnits == Money.OVERFLOW) {
+            return 0;
+        }
+        final long units = valuation.inReporting(instrument.settleAssetId(), toUnits - fromUnits, true);
+        return units == Money.OVERFLOW ? 0 : Long.signum(lots) * units;
     }
 
     /** 0 without a price. */

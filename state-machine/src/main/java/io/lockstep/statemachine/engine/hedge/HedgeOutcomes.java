@@ -43,6 +43,9 @@ final class HedgeOutcomes {
         for (PendingPeak peak : leg.pendingPeaks) {
             peak.resolve(leg.units(), liveUnits);
         }
+        for (PendingDayStart start : leg.pendingDayStarts) {
+            start.resolve(leg);
+        }
         if (liveUnits == 0) {
             leg.partnerTicksWhenSent = 0;
         } else if (leg.partnerTicksWhenSent == 0) {

@@ -40,6 +40,8 @@ public final class HedgeValues {
         for (int i = 0; i < position.first().pendingPeaks.length; i++) {
             position.first().pendingPeaks[i].visit(visitor);
             position.second().pendingPeaks[i].visit(visitor);
+            position.first().pendingDayStarts[i].visit(visitor);
+            position.second().pendingDayStarts[i].visit(visitor);
         }
         position.isAdmitted = visitor.visit(position.isAdmitted ? 1 : 0) != 0;
     }

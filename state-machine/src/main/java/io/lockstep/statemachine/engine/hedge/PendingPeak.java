@@ -10,7 +10,6 @@ final class PendingPeak {
     static final long NONE = Long.MIN_VALUE;
 
     private long peakUnits = NONE;
-    private long day;
 
     /** The part of the peak that fills of {@link #openUnits} would remove. */
     private long gainUnits;
@@ -21,12 +20,9 @@ final class PendingPeak {
     /** Kept apart until the next review, because the leg may send its next order at once. */
     private long confirmedUnits = NONE;
 
-    private long confirmedDay;
-
-    void offer(long newPeakUnits, long today, long newGainUnits, long newOpenUnits, long newLegUnits) {
+    void offer(long newPeakUnits, long newGainUnits, long newOpenUnits, long newLegUnits) {
         if (newPeakUnits > peakUnits) {
             peakUnits = newPeakUnits;
-            day = today;
             gainUnits = newGainUnits;
             openUnits = newOpenUnits;
             legUnits = newLegUnits;
@@ -50,35 +46,28 @@ final class PendingPeak {
         final long units = Money.sum(peakUnits, -gainUnits);
         if (restUnits < unfilledUnits && units > confirmedUnits) {
             confirmedUnits = units;
-            confirmedDay = day;
         }
         if (restUnits == 0) {
             peakUnits = NONE;
-            day = 0;
             legUnits = 0;
         }
     }
 
-    long confirmedUnits(long fromDay) {
-        return confirmedDay >= fromDay ? confirmedUnits : NONE;
+    long confirmedUnits() {
+        return confirmedUnits;
     }
 
     void clearConfirmed() {
         confirmedUnits = NONE;
-        confirmedDay = 0;
     }
 
     void visit(HedgeValues.Visitor visitor) {
         peakUnits = visitor.visit(peakUnits);
         if (peakUnits != NONE) {
-            day = visitor.visit(day);
             gainUnits = visitor.visit(gainUnits);
             openUnits = visitor.visit(openUnits);
             legUnits = visitor.visit(legUnits);
         }
         confirmedUnits = visitor.visit(confirmedUnits);
-        if (confirmedUnits != NONE) {
-            confirmedDay = visitor.visit(confirmedDay);
-        }
     }
 }

@@ -1,7 +1,6 @@
 package io.lockstep.statemachine.engine.hedge;
 
 import io.lockstep.statemachine.engine.Money;
-import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.risk.Portfolio;
 import io.lockstep.statemachine.engine.risk.RiskScope;
@@ -23,45 +22,64 @@ public final class UnresolvedHedges {
         this.valuation = valuation;
     }
 
-    /** The most that their fills would lower a scope's PnL; 0 at behaviour level 10. */
+    /**
+     * The most that their fills would lower a scope's PnL; 0 at behaviour level 10. Each order may have filled without
+     * the others, so gains do not offset losses.
+     */
     public long lossUnits(RiskScope scope) {
-        return sum(scope, -1);
+        long units = 0;
+        for (HedgedPosition each = hedges.first(); each != null; each = each.next) {
+            units = Money.sum(units, Math.max(0, -profitUnits(scope, each, each.first())));
+            units = Money.sum(units, Math.max(0, -profitUnits(scope, each, each.second())));
+        }
+        return units == Money.OVERFLOW ? 0 : units;
     }
 
-    /** The most that their fills would raise a scope's PnL; 0 at behaviour level 10. */
-    public long gainUnits(RiskScope scope) {
-        return sum(scope, 1);
+    /** Records the orders whose fills {@link DayStartFills} must add to a scope's new day's start. */
+    public void onDayStart(RiskScope scope) {
+        for (HedgedPosition each = hedges.first(); each != null; each = each.next) {
+            onDayStart(scope, each, each.first());
+            onDayStart(scope, each, each.second());
+        }
+    }
+
+    private void onDayStart(RiskScope scope, HedgedPosition position, HedgeLeg leg) {
+        if (portfolio.counts(scope, leg.shard(), position.ownerId())) {
+            final long units = leg.partnerTicksWhenSent == 0 ? 0 : signedOpenUnits(position, leg);
+            final PendingDayStart pending = leg.pendingDayStarts[scope.kind().ordinal()];
+            pending.set(units, leg.lastOrderId(), position.partner(leg).ticksAtBasis());
+        }
     }
 
     /**
-     * The highest PnL of an earlier review, on or after a day, that the outcome of an order has since confirmed;
-     * {@link Long#MIN_VALUE} if there is none.
+     * The highest PnL of an earlier review that the outcome of an order has since confirmed; {@link Long#MIN_VALUE} if
+     * there is none.
      */
-    public long confirmedUnits(RiskScope scope, long fromDay) {
+    public long confirmedUnits(RiskScope scope) {
         long units = PendingPeak.NONE;
         for (HedgedPosition each = hedges.first(); each != null; each = each.next) {
-            units = Math.max(units, confirmedUnits(scope, each.first(), fromDay));
-            units = Math.max(units, confirmedUnits(scope, each.second(), fromDay));
+            units = Math.max(units, confirmedUnits(scope, each.first()));
+            units = Math.max(units, confirmedUnits(scope, each.second()));
         }
         return units;
     }
 
-    private long confirmedUnits(RiskScope scope, HedgeLeg leg, long fromDay) {
+    private long confirmedUnits(RiskScope scope, HedgeLeg leg) {
         return portfolio.counts(scope, leg.shard(), leg.ownerId())
-                ? leg.pendingPeaks[scope.kind().ordinal()].confirmedUnits(fromDay)
+                ? leg.pendingPeaks[scope.kind().ordinal()].confirmedUnits()
                 : PendingPeak.NONE;
     }
 
     /** Drops the peaks that a review has counted, and keeps the gains that it could not count yet. */
-    public void onReviewed(RiskScope scope, long today, long atOwnPrices, long lowestIfFilled) {
+    public void onReviewed(RiskScope scope, long atOwnPrices, long lowestIfFilled) {
         for (HedgedPosition each = hedges.first(); each != null; each = each.next) {
-            onReviewed(scope, each, each.first(), today, atOwnPrices, lowestIfFilled);
-            onReviewed(scope, each, each.second(), today, atOwnPrices, lowestIfFilled);
+            onReviewed(scope, each, each.first(), atOwnPrices, lowestIfFilled);
+            onReviewed(scope, each, each.second(), atOwnPrices, lowestIfFilled);
         }
     }
 
     private void onReviewed(
-            RiskScope scope, HedgedPosition position, HedgeLeg leg, long today, long atOwnPrices, long lowestIfFilled) {
+            RiskScope scope, HedgedPosition position, HedgeLeg leg, long atOwnPrices, long lowestIfFilled) {
         if (!portfolio.counts(scope, leg.shard(), position.ownerId())) {
             return;
         }
@@ -70,7 +88,7 @@ public final class UnresolvedHedges {
         final long gainUnits = -profitUnits(scope, position, leg);
         if (gainUnits > 0) {
             final long peakUnits = Math.min(atOwnPrices, Money.sum(lowestIfFilled, gainUnits));
-            pending.offer(peakUnits, today, gainUnits, openUnits(position, leg), leg.units());
+            pending.offer(peakUnits, gainUnits, openUnits(position, leg), leg.units());
         }
     }
 
@@ -82,14 +100,8 @@ public final class UnresolvedHedges {
         return Math.min(Math.abs(position.imbalanceUnits()), leg.liveUnits(balancingSide(position)));
     }
 
-    /** Each order may have filled without the others, so gains and losses do not offset each other. */
-    private long sum(RiskScope scope, int sign) {
-        long units = 0;
-        for (HedgedPosition each = hedges.first(); each != null; each = each.next) {
-            units = Money.sum(units, Math.max(0, sign * profitUnits(scope, each, each.first())));
-            units = Money.sum(units, Math.max(0, sign * profitUnits(scope, each, each.second())));
-        }
-        return units == Money.OVERFLOW ? 0 : units;
+    private static long signedOpenUnits(HedgedPosition position, HedgeLeg leg) {
+        return balancingSide(position).sign() * openUnits(position, leg);
     }
 
     private long profitUnits(RiskScope scope, HedgedPosition position, HedgeLeg leg) {
@@ -97,14 +109,7 @@ public final class UnresolvedHedges {
             return 0;
         }
         final HedgeLeg partner = position.partner(leg);
-        final Instrument instrument = partner.shard().instrument();
-        final long lots = openUnits(position, leg) / partner.unitsPerLot();
-        final long nowUnits = instrument.notionalUnits(partner.ticksAtBasis(), lots);
-        final long sentUnits = instrument.notionalUnits(leg.partnerTicksWhenSent, lots);
-        if (partner.ticksAtBasis() == 0 || nowUnits == Money.OVERFLOW || sentUnits == Money.OVERFLOW) {
-            return 0;
-        }
-        final long units = valuation.inReporting(instrument.settleAssetId(), nowUnits - sentUnits, true);
-        return units == Money.OVERFLOW ? 0 : balancingSide(position).sign() * units;
+        final long lots = signedOpenUnits(position, leg) / partner.unitsPerLot();
+        return partner.moveUnits(valuation, leg.partnerTicksWhenSent, partner.ticksAtBasis(), lots);
     }
 }

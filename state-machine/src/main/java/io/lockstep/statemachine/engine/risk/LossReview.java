@@ -16,7 +16,7 @@ import io.lockstep.statemachine.engine.time.Timers;
  * Looks once a second at what each limited scope has lost, since midnight UTC and since its highest profit, and halts it
  * where that is too much. Where a price is missing the last one counts, so that the losses of others do not go unnoticed.
  * While the legs of a hedged position disagree, a loss or a peak counts only if it holds both at their own prices and at their basis.
- * A peak must also hold if the unresolved hedge orders have filled. A loss does not wait for them.
+ * A peak must also hold if the unresolved hedge orders have filled. A loss and a day's start do not wait for them.
  */
 public final class LossReview {
     private static final long PERIOD_NS = 1_000_000_000L;
@@ -123,26 +123,23 @@ public final class LossReview {
         final long atOwnPrices = portfolio.profitUnits(scope, levels.has(Behaviour.LOSSES_AT_LAST_PRICES));
         final long atBasis = Money.sum(atOwnPrices, portfolio.basisCorrectionUnits(scope));
         final long lowestIfFilled = Money.sum(atBasis, -unresolved.lossUnits(scope));
-        final long highestIfFilled = Money.sum(atBasis, unresolved.gainUnits(scope));
-        if (lowestIfFilled == Money.OVERFLOW || highestIfFilled == Money.OVERFLOW) {
+        if (lowestIfFilled == Money.OVERFLOW) {
             return;
         }
         final long profit = Math.max(atOwnPrices, atBasis);
-        final long certainProfit = Math.min(atOwnPrices, lowestIfFilled);
-        final long possibleProfit = Math.max(atOwnPrices, highestIfFilled);
-        final boolean awaitsHedge = lowestIfFilled != highestIfFilled;
+        final long lowerProfit = Math.min(atOwnPrices, atBasis);
         if (!isLimited) {
             // If the remaining reviews waited for the next limit, a gain made hours later would raise the day's start.
-            final long lastStart = updateDayStart(scope, scope.day(), certainProfit, possibleProfit, awaitsHedge);
-            scope.restoreProfit(scope.day(), lastStart, scope.peakUnits());
+            scope.restoreProfit(scope.day(), updateDayStart(scope, lowerProfit), scope.peakUnits());
             return;
         }
         final long today = clock.nowNs() / DAY_NS;
-        final long confirmedPeak = unresolved.confirmedUnits(scope, RiskScope.NO_DAY);
-        final long certainToday = Math.max(certainProfit, unresolved.confirmedUnits(scope, today));
-        unresolved.onReviewed(scope, today, atOwnPrices, lowestIfFilled);
+        final long certainProfit = Math.min(atOwnPrices, lowestIfFilled);
+        final long confirmedPeak = unresolved.confirmedUnits(scope);
+        unresolved.onReviewed(scope, atOwnPrices, lowestIfFilled);
         final boolean isFirst = scope.day() == RiskScope.NO_DAY;
-        final long dayStart = updateDayStart(scope, today, certainToday, possibleProfit, awaitsHedge);
+        final long dayStart =
+                today == scope.day() ? updateDayStart(scope, lowerProfit) : startDay(scope, lowerProfit, profit);
         final long peak = isFirst ? certainProfit : Math.max(Math.max(certainProfit, confirmedPeak), scope.peakUnits());
         scope.restoreProfit(today, dayStart, peak);
         if (limits.has(RiskLimit.BUDGET_LIFETIME_NS)) {
@@ -162,20 +159,18 @@ public final class LossReview {
         }
     }
 
-    /**
-     * A day starts from the lower value, so that a disagreement of hedged legs is no loss. If the higher value proves
-     * right, the start follows it, because the difference would otherwise hide a loss until midnight.
-     * A review does not count while a hedge order is unresolved, because only its outcome shows which value is right.
-     */
-    private static long updateDayStart(
-            RiskScope scope, long today, long certainProfit, long possibleProfit, boolean awaitsHedge) {
-        if (today != scope.day()) {
-            scope.setDayStartGap(possibleProfit - certainProfit, DAY_START_REVIEWS);
-            return certainProfit;
-        }
+    /** A day starts from the lower value, so that a disagreement of hedged legs is no loss. */
+    private long startDay(RiskScope scope, long lowerProfit, long higherProfit) {
+        unresolved.onDayStart(scope);
+        scope.setDayStartGap(higherProfit - lowerProfit, DAY_START_REVIEWS);
+        return lowerProfit;
+    }
+
+    /** The start follows a higher value that proves right, because the difference would hide a loss all day. */
+    private static long updateDayStart(RiskScope scope, long lowerProfit) {
         final long highest = scope.dayStartUnits() + scope.dayStartGapUnits();
-        final long dayStart = Math.max(scope.dayStartUnits(), Math.min(certainProfit, highest));
-        scope.setDayStartGap(highest - dayStart, scope.dayStartReviews() - (awaitsHedge ? 0 : 1));
+        final long dayStart = Math.max(scope.dayStartUnits(), Math.min(lowerProfit, highest));
+        scope.setDayStartGap(highest - dayStart, scope.dayStartReviews() - 1);
         return dayStart;
     }
 

@@ -8,6 +8,7 @@ import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.calculation.Calculations;
+import io.lockstep.statemachine.engine.hedge.DayStartFills;
 import io.lockstep.statemachine.engine.hedge.Hedges;
 import io.lockstep.statemachine.engine.order.OrderListener;
 import io.lockstep.statemachine.engine.order.Side;
@@ -34,6 +35,7 @@ public final class StrategyRuntime implements OrderListener {
     private final StrategyCalls calls = new StrategyCalls();
     private final StrategyRegistry registry;
     private final Hedges hedges;
+    private final DayStartFills dayStarts;
     private final Slots<StrategySlot> strategies;
     private TimerPrices timerPrices = TimerPrices.LIVE;
     private int newFaults;
@@ -45,10 +47,12 @@ public final class StrategyRuntime implements OrderListener {
             Timers timers,
             SyntheticOrders orders,
             Proposals proposals,
+            DayStartFills dayStarts,
             Outputs out,
             StrategyFactory factory) {
         this.clock = clock;
         this.levels = levels;
+        this.dayStarts = dayStarts;
         this.out = out;
         hedges = new Hedges(clock, timers, levels);
         registry = new StrategyRegistry(
@@ -242,6 +246,7 @@ public final class StrategyRuntime implements OrderListener {
     @Override
     public void onFill(SyntheticOrder order, long priceTicks, long quantityLots) {
         hedges.onFill(order, priceTicks, quantityLots);
+        dayStarts.onFill(order, priceTicks, quantityLots);
         final PortfolioLeg leg = order.shard().owners().find(order.ownerId());
         if (leg != null) {
             leg.trade().onFill(order);
