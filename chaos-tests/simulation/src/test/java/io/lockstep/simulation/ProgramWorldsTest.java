@@ -71,6 +71,7 @@ final class ProgramWorldsTest {
                 343_158, // the drill waited for the backstop of a triggered stop during its kill
                 343_540, // a target during the warm-up was expected to fill
                 350_897, // a target that shrinks while it waits
+                352_003, // a recovery while a hedge was in doubt raised the day's start
                 700_290 // a later withdrawal hid one from a gateway's outage
             })
     void shouldPassAWorldThatOnceFailed(long seed) {
