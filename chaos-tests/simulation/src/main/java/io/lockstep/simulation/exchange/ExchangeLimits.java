@@ -1,5 +1,7 @@
 package io.lockstep.simulation.exchange;
 
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** What one market allows an address: weight by minutes; whoever asks on is banned. */
@@ -10,7 +12,15 @@ final class ExchangeLimits {
     private static final long MINUTE_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long BAN_NS = TimeUnit.MINUTES.toNanos(2);
 
+    /** Two streams that reconnect together can both request the trading rules. */
+    private static final int ALLOWED_REPEATS = 1;
+
     private final int weightPerMinute;
+
+    /** Only a repeated request ignores a ban. Different requests may have left before the first refusal arrived. */
+    private final Set<String> refusedInThisBan = new HashSet<>();
+
+    private int repeatsInThisBan;
     private long minute;
     private int used;
     private long bannedUntilNs;
@@ -22,14 +32,17 @@ final class ExchangeLimits {
     }
 
     /** @return the status of the answer */
-    int ask(long nowNs, int weight) {
+    int ask(long nowNs, String uri, int weight) {
         final long now = Math.floorDiv(nowNs, MINUTE_NS);
         if (now != minute) {
             minute = now;
             used = 0;
         }
         if (nowNs < bannedUntilNs) {
-            askedWhileBanned++;
+            repeatsInThisBan += refusedInThisBan.add(uri) ? 0 : 1;
+            if (repeatsInThisBan > ALLOWED_REPEATS || nowNs < stoppedUntilNs) {
+                askedWhileBanned++;
+            }
             return BANNED;
         }
         if (nowNs < stoppedUntilNs) {
@@ -47,6 +60,8 @@ final class ExchangeLimits {
 
     void ban(long untilNs) {
         bannedUntilNs = untilNs;
+        refusedInThisBan.clear();
+        repeatsInThisBan = 0;
     }
 
     int used() {
@@ -58,7 +73,7 @@ final class ExchangeLimits {
         return TimeUnit.NANOSECONDS.toSeconds(Math.max(bannedUntilNs, stoppedUntilNs) - nowNs) + 1;
     }
 
-    /** Requests that came although the client had been told to wait, but for the one that was told. */
+    /** Requests that the client sent although a response had required it to wait. */
     int askedWhileBanned() {
         return askedWhileBanned;
     }

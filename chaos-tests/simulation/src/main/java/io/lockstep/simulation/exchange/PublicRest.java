@@ -54,11 +54,8 @@ final class PublicRest {
 
     List<String> violations() {
         final int tooMany = spot.askedWhileBanned() + usdm.askedWhileBanned();
-        // One request of each market finds out that there is a ban; what was on its way then is no violation either.
-        return tooMany <= ALLOWED ? List.of() : List.of(tooMany + " requests while the address was banned");
+        return tooMany == 0 ? List.of() : List.of(tooMany + " requests while the address was banned");
     }
-
-    private static final int ALLOWED = 20;
 
     Answer answer(String uri, long nowNs) {
         asked.add(uri);
@@ -69,7 +66,7 @@ final class PublicRest {
         final Venue venue = query.path().startsWith("/fapi/") ? Venue.BINANCE_USDM : Venue.BINANCE_SPOT;
         final ExchangeLimits limits = venue == Venue.BINANCE_SPOT ? spot : usdm;
         final int limit = Integer.parseInt(first(query, "limit", "100"));
-        final int status = limits.ask(nowNs, weight(query.path(), limit));
+        final int status = limits.ask(nowNs, uri, weight(query.path(), limit));
         if (status != OK) {
             return new Answer(status, "{\"code\":-1003}", limits.used(), limits.retryAfterSeconds(nowNs));
         }

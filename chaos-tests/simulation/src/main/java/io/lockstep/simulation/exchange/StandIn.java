@@ -38,7 +38,7 @@ final class StandIn implements AutoCloseable {
     private final Certificate certificate;
     private final ExchangeMarket market;
     private final PublicRest rest;
-    private final Faults faults;
+    private volatile Faults faults;
     private final List<Session> sessions = new ArrayList<>();
     private final List<String> violations = new CopyOnWriteArrayList<>();
     private final Map<String, Long> struckNs = new HashMap<>();
@@ -143,6 +143,11 @@ final class StandIn implements AutoCloseable {
         if (connects.get() > 0) { // a ban before that would fail the start of a slow feed
             strike(nowNs);
         }
+    }
+
+    /** A ban that has begun stays. */
+    void endFaults() {
+        faults = Faults.NONE;
     }
 
     private void onEvent(Venue venue, String stream, String data) {

@@ -137,6 +137,8 @@ final class LiveFeedTest {
                 Duration.ofSeconds(5), NEVER, NEVER, Duration.ofSeconds(4), Duration.ofSeconds(3), NEVER, NEVER);
         begin(bans, ALL, FeedSettings.STANDARD);
         feed.await("a cut while the address is banned", () -> exchange.connects() >= 6);
+        feed.listen(4); // lasts through a whole ban
+        exchange.endFaults();
         feed.await("all books again", () -> feed.books.areAll(FeedState.SYNCED));
         assertGood();
     }
