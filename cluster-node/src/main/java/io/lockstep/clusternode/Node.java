@@ -268,6 +268,7 @@ public final class Node implements AutoCloseable {
                 .maxConcurrentSessions(config.maxSessions())
                 .fileSyncLevel(ALWAYS_FSYNC)
                 .idleStrategySupplier(config.idle()::strategy)
+                .threadFactory(errors::newPartThread)
                 .terminationHook(onTermination)
                 .errorHandler(errors);
     }
@@ -290,6 +291,7 @@ public final class Node implements AutoCloseable {
                 .logFragmentLimit(BATCH)
                 .appVersion(Levels.NEWEST)
                 .idleStrategySupplier(() -> guards.withJoinTimeout(engineIdle(wakeUps.forDutyCycle(hasResponded))))
+                .threadFactory(errors::newPartThread)
                 .terminationHook(onTermination)
                 .errorHandler(errors);
     }
@@ -378,6 +380,7 @@ public final class Node implements AutoCloseable {
     /** A leader ends its log stream first, so that the followers elect at once instead of waiting for the heartbeat timeout. */
     @Override
     public void close() {
+        errors.onClosing();
         final boolean handsOver =
                 environment.handsOver() && config.members().count() > 1 && guards.isJoinedAs(Cluster.Role.LEADER);
         CloseHelper.quietCloseAll(deadLeader, consensusModule);

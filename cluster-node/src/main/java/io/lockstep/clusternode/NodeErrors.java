@@ -29,6 +29,7 @@ final class NodeErrors implements ErrorHandler {
     private final ForcedLog forcedLog;
     private final Suspects suspects;
     private volatile boolean hasFsyncFailed;
+    private volatile boolean isClosing;
 
     NodeErrors(
             NodeEnvironment environment,
@@ -65,6 +66,21 @@ final class NodeErrors implements ErrorHandler {
         if (hasFsyncFailed || explained instanceof AgentTerminationException || explained instanceof Error) {
             stopMember.run();
         }
+    }
+
+    /** A part that fails at its start reports an error like any other, and then its thread ends. */
+    Thread newPartThread(Runnable part) {
+        return new Thread(() -> {
+            part.run();
+            if (!isClosing) {
+                stopMember.run();
+            }
+        });
+    }
+
+    /** From now on, the parts' threads are expected to end. */
+    void onClosing() {
+        isClosing = true;
     }
 
     /** Runs on the consensus module's thread, so the log cannot grow meanwhile. */

@@ -15,6 +15,7 @@ import io.lockstep.process.driver.CheckedSender;
 import io.lockstep.process.driver.PacketCheck;
 import io.lockstep.process.wake.Bell;
 import io.lockstep.process.wake.SocketSleeper;
+import java.util.concurrent.ThreadFactory;
 import org.agrona.CloseHelper;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.Agent;
@@ -126,7 +127,7 @@ public final class ArchivingDriver implements AutoCloseable {
                 .clientName("consensus-module"));
         final DrivingIdle idle = new DrivingIdle(driven::doWork, driven.sleeper, context, engine);
         context.archiveContext().idleStrategy(idle);
-        return context.threadFactory(this::closingTheArchive)
+        return context.threadFactory(closingTheArchive(context.threadFactory()))
                 .aeron(client)
                 .ownsAeronClient(true)
                 .errorCounter(ClusterCounters.allocate(
@@ -139,8 +140,8 @@ public final class ArchivingDriver implements AutoCloseable {
     }
 
     /** The archive's sessions take calls from one thread alone, which must close them, too. */
-    private Thread closingTheArchive(Runnable work) {
-        return new Thread(() -> {
+    private ThreadFactory closingTheArchive(ThreadFactory threads) {
+        return work -> threads.newThread(() -> {
             work.run();
             CloseHelper.quietClose(archive);
         });
