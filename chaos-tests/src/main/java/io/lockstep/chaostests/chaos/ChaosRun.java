@@ -75,6 +75,12 @@ final class ChaosRun {
         return this;
     }
 
+    /** A scenario that needs a certain workload overrides this one. */
+    ChaosRun withWorkload(Workload chosen) {
+        workload = chosen;
+        return this;
+    }
+
     ChaosOutcome run() throws IOException {
         run.started(); // one cell that does not start must not end a series of runs
         run.execute(_ -> attackAndJudge());
@@ -126,7 +132,9 @@ final class ChaosRun {
             return List.of();
         }
         try (TraderChecks trader = new TraderChecks(cell.cell(), () -> cell.hold(Duration.ZERO), run::report)) {
-            cell.awaitEdge();
+            if (workload != Workload.SMALL_REFERENCE) {
+                cell.awaitEdge();
+            }
             final List<Check> checks = trader.run();
             noteExits(cell, Set.of());
             return checks;

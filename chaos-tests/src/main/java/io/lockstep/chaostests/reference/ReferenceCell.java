@@ -35,6 +35,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A cell from {@code init} and {@code grow} with every feature at once, as ops/docs/development/testing.md describes. A new feature is added
@@ -155,11 +156,13 @@ public final class ReferenceCell {
                 folder.resolve(name + ".jar"));
     }
 
-    /** A cell of release 0.5.0 has no hedged position. */
+    /** A small cell has no bot, and a cell of release 0.5.0 has no hedged position. */
     static List<String> strategies(Cell cell) {
-        return Files.exists(cell.deployment().file().resolveSibling(HEDGED_JAR))
-                ? List.of(BOT, PORTFOLIO, MAKER, HEDGED)
-                : List.of(BOT, PORTFOLIO, MAKER);
+        final boolean hasBot = !cell.deployment().all(ProcessKind.RUNNER).isEmpty();
+        final boolean hasHedge = Files.exists(cell.deployment().file().resolveSibling(HEDGED_JAR));
+        return Stream.of(BOT, PORTFOLIO, MAKER, HEDGED)
+                .filter(name -> (hasBot || !name.equals(BOT)) && (hasHedge || !name.equals(HEDGED)))
+                .toList();
     }
 
     /** What a user adds to the file that {@code init} wrote. The venue stands in for the heartbeat's monitor. */
@@ -237,6 +240,21 @@ public final class ReferenceCell {
         append("deployment.zookeeper = \"" + place.address("zookeeper", DeploymentWriter.ZOOKEEPER) + '"');
     }
 
+    /** Removes the bot, its runners, the edge and the notifier, and slows the market. Eight of seventeen JVMs remain. */
+    public void makeSmall() throws IOException {
+        final Config others = ConfigFactory.parseFile(file.toFile())
+                .resolve()
+                .getConfig("trading.strategies")
+                .withoutPath(BOT);
+        // In HOCON, an object merges with an earlier one, unless null stands between them.
+        append("""
+                trading { strategies = null, strategies = %s }
+                deployment { runners = null, runners = {}, edge = "", connectors = [] }
+                venue.speed = "0.1"
+                """.formatted(others.root().render(ConfigRenderOptions.concise())));
+        append(Harness.SMALL_REFERENCE.text());
+    }
+
     /** Starts the processes and the strategies, and places the manual bracket. */
     public TradingCell start(Processes processes, Consumer<String> events) throws IOException {
         final Deployment deployment = Deployment.load(file);
@@ -257,11 +275,12 @@ public final class ReferenceCell {
     private void openPositions(Cell cell, Consumer<String> events) throws IOException {
         lockstep("apply");
         addMarketMaker();
-        events.accept("starting the standby gateway, the edge, the notifier and the bot runners …");
-        cell.startStandbys();
         try (TraderChecks checks = new TraderChecks(cell, () -> {}, events)) {
             checks.awaitEntry(MAKER);
             placeBracket();
+            // After the last command, which could time out while these JVMs start.
+            events.accept("starting the standby gateway, and any edge, notifier and bot runners …");
+            cell.startStandbys();
             if (installation.hasHedgedPositions()) {
                 checks.awaitEntry(HEDGED);
             }

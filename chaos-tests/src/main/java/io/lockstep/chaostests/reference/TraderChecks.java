@@ -34,13 +34,19 @@ public final class TraderChecks implements AutoCloseable {
     /** A runner may wait for a minute before it restarts a bot. */
     private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(2);
 
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long POLL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final double BACKSTOP_DISTANCE = 0.01;
 
     /** Stops are 5% from the start prices. These levels lie before the backstops, so the cell itself must close the positions. */
     private static final String BELOW_STOPS = "0.946";
 
     private static final String ABOVE_STOPS = "1.054";
+
+    /** The owners that must have a position. */
+    private static final List<String> HOLDERS =
+            List.of(ReferenceCell.BOT, ReferenceCell.PORTFOLIO, ReferenceCell.MANUAL);
+
+    private static final List<String> HOLDERS_WITHOUT_BOT = List.of(ReferenceCell.PORTFOLIO, ReferenceCell.MANUAL);
 
     @FunctionalInterface
     private interface Findings {
@@ -144,12 +150,18 @@ public final class TraderChecks implements AutoCloseable {
     }
 
     private List<String> unprotected() throws IOException {
-        return unprotected(ledger(), status().positions());
+        final boolean hasBot = ReferenceCell.strategies(cell).contains(ReferenceCell.BOT);
+        return unprotected(ledger(), status().positions(), hasBot ? HOLDERS : HOLDERS_WITHOUT_BOT);
     }
 
     static List<String> unprotected(OwnerLedger ledger, List<TradingStatus.Position> listed) {
+        return unprotected(ledger, listed, HOLDERS);
+    }
+
+    private static List<String> unprotected(
+            OwnerLedger ledger, List<TradingStatus.Position> listed, List<String> holders) {
         final List<String> findings = new ArrayList<>(orphans(ledger));
-        for (final String owner : List.of(ReferenceCell.BOT, ReferenceCell.PORTFOLIO, ReferenceCell.MANUAL)) {
+        for (final String owner : holders) {
             if (ledger.trades().keySet().stream().noneMatch(key -> key.owner().equals(owner))) {
                 findings.add(owner + " has no position");
             }

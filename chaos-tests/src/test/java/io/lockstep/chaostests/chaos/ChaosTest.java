@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lockstep.cell.Harness;
+import io.lockstep.chaostests.chaos.containers.ContainerCell.Workload;
 import io.lockstep.chaostests.chaos.containers.Images;
 import io.lockstep.chaostests.chaos.containers.LoopDisk;
 import io.lockstep.chaostests.chaos.faults.FaultKind.Needs;
@@ -38,22 +39,25 @@ final class ChaosTest {
     /** Members with loop disks fsync every write. In memory, that does not wait for whatever else uses the machine's disk. */
     private static final Path MEMORY = Path.of("/dev/shm");
 
+    /** The whole reference cell needs two fast cores. The long parts chaos-1 to chaos-4 run it. */
     @Test
     void shouldKeepOrdersAndStopsThroughTheLeadersLossAndPartitions() throws IOException {
-        assertNoViolation(Scenario.PARTITION);
+        assertNoViolation(Scenario.PARTITION, Workload.SMALL_REFERENCE);
     }
 
     @Test
     @Tag("long")
     void shouldLoseNothingInPowerCuts() throws IOException {
-        assertNoViolation(Scenario.POWER);
+        assertNoViolation(Scenario.POWER, Workload.REFERENCE);
     }
 
-    private static void assertNoViolation(Scenario scenario) throws IOException {
+    private static void assertNoViolation(Scenario scenario, Workload workload) throws IOException {
         assumeTrue(
                 Images.isEngineThere(),
                 "no Docker engine answers: the tests in containers are left out; .ci/run installs one on Debian");
-        assumeTrue(Python.isAvailable(), "the reference cell's bot needs Python with NumPy");
+        assumeTrue(
+                workload == Workload.SMALL_REFERENCE || Python.isAvailable(),
+                "the reference cell's bot needs Python with NumPy");
         assumeTrue(
                 !scenario.needs(Needs.DISKS) || LoopDisk.arePossible(),
                 "disks whose power can be cut take root, a loop device, e2fsprogs and xfsprogs: left out");
@@ -64,6 +68,7 @@ final class ChaosTest {
         IoUtil.delete(cell.toFile(), true);
         final ChaosOutcome outcome = new ChaosRun(
                         scenario, ATTACK, Images.build(ROOT), new ScenarioRunner(cell, SEED, _ -> {}))
+                .withWorkload(workload)
                 .withMemberSettings(scenario.needs(Needs.DISKS) ? Harness.BUSY_REFERENCE.deviations("node") : List.of())
                 .run();
 

@@ -98,6 +98,13 @@ public enum Harness {
                     "Faults must coincide with snapshots, and dead sessions end between two."),
             new Setting("node.retain", "{ days = 0, snapshots = 2 }", "The log must be purged during the run.")),
 
+    /** The container test of CI. */
+    SMALL_REFERENCE(
+            REFERENCE,
+            new Setting(
+                    "node.session-timeout", "8s", "On two slow cores, a starting JVM delays the gateway for seconds."),
+            new Setting("operator.timeout", "60s", "A command must connect while the other JVMs still warm up.")),
+
     /** The power cuts among the long tests. */
     BUSY_REFERENCE(
             REFERENCE,

@@ -52,6 +52,8 @@ public final class ContainerCell implements AutoCloseable {
     public enum Workload {
         /** The {@link ReferenceCell}. */
         REFERENCE,
+        /** See {@link ReferenceCell#makeSmall}. */
+        SMALL_REFERENCE,
         REFERENCE_WITH_ZOOKEEPER,
         REFERENCE_WITH_SLOW_VENUE,
         /** Tick strategies and ZooKeeper on the built-in defaults, as in a cell of the first release. */
@@ -136,6 +138,8 @@ public final class ContainerCell implements AutoCloseable {
         mountDisks(data, settings, 1, 2);
         if (settings.workload() == Workload.REFERENCE_WITH_ZOOKEEPER) {
             reference.addZooKeeper();
+        } else if (settings.workload() == Workload.SMALL_REFERENCE) {
+            reference.makeSmall();
         }
         return reference.start(
                 (name, arguments) -> place.process(name, installation, reference.folder(), arguments), events);

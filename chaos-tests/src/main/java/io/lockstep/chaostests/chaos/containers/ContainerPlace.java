@@ -35,6 +35,9 @@ public final class ContainerPlace implements Place, AutoCloseable {
     private static final int BASE_PORT = 20_000;
     private static final long SHARED_MEMORY = 512L << 20;
 
+    /** Docker's default is 1024. Members usually have their own machines, where other processes cannot delay their heartbeats. */
+    private static final int MEMBER_CPU_SHARES = 4096;
+
     private final Path directory;
     private final String image;
     private final boolean hasClocks;
@@ -133,10 +136,15 @@ public final class ContainerPlace implements Place, AutoCloseable {
         container.withCreateContainerCmdModifier(create -> Objects.requireNonNull(
                         create.withIpv4Address(host(name)).getHostConfig())
                 .withBinds(binds(name, visible))
+                .withCpuShares(isMember(name) ? MEMBER_CPU_SHARES : null)
                 .withCapAdd(Capability.NET_ADMIN, Capability.SYS_PTRACE));
         final ContainerProcess process = new ContainerProcess(name, host(name), log, container);
         processes.put(name, process);
         return process;
+    }
+
+    private static boolean isMember(String process) {
+        return process.startsWith("node-");
     }
 
     private List<String> classPath(String name, String mainClass) {
@@ -168,7 +176,7 @@ public final class ContainerPlace implements Place, AutoCloseable {
             binds.add(bind(Files.createDirectories(directory.resolve(name)), AccessMode.rw));
             binds.add(bind(Cell.logs(directory), AccessMode.rw));
 
-            if (name.startsWith("node-")) {
+            if (isMember(name)) {
                 binds.add(bind(Files.createDirectories(coldCopies()), AccessMode.rw));
             }
             if (builds != null) {
