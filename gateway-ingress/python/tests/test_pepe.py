@@ -16,7 +16,7 @@ from demo_cell.running_demo import wait_for
 from listed_exchange import BINANCE, OKX, Exchange, listed_exchange
 from test_exchanges import TIMEOUT_SECONDS, Ledger, Machine, booked, descendants
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 BOT = """
 from lockstep import Bot, PairList
@@ -96,7 +96,6 @@ def test_pepe_stays_hedged_until_its_stop(machine: Machine, exchange: Exchange) 
     wait_for(lambda: booked(machine, "asset") == [each.cash for each in ledgers()], 120, 1)
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(
     ("path", "rows", "name", "symbol", "field"),
     [
@@ -126,7 +125,6 @@ def test_a_stop_fires_after_a_reboot_with_unreadable_rules(machine, exchange, pa
     await_coins(0, 0)
 
 
-@pytest.mark.long
 def test_up_and_apply_name_unsupported_pairs(machine: Machine, exchange: Exchange) -> None:
     exchanges = ",".join(f"{name}:{exchange.url}" for name in ("okx", "binance", "bybit"))
     pairs = "okx:ASTER/USDT:USDT,okx:TESTING/USDT:USDT,binance:NOSUCH/USDT:USDT,bybit:NOSUCH/USDT:USDT"
@@ -148,7 +146,6 @@ def test_up_and_apply_name_unsupported_pairs(machine: Machine, exchange: Exchang
         machine.run("down")
 
 
-@pytest.mark.long
 def test_a_pair_list_leaves_out_unsupported_pairs(machine: Machine, exchange: Exchange) -> None:
     listed = exchange.lists["/api/v5/public/instruments"]["data"]
     next(each for each in listed if each["instId"] == "DOGE-USDT-SWAP")["ctVal"] = "300"
@@ -162,7 +159,6 @@ def test_a_pair_list_leaves_out_unsupported_pairs(machine: Machine, exchange: Ex
     assert "watch: DOGE-USDT-SWAP is skipped: unsupported trading rules" in output
 
 
-@pytest.mark.long
 def test_record_names_unsupported_pairs(engine: Engine, exchange: Exchange) -> None:
     record = ("record", f"--source=okx:{exchange.url}", "--for=1s")
     unsupported = "--symbols=ASTER/USDT:USDT,TESTING/USDT:USDT,NOSUCH/USDT:USDT"

@@ -88,6 +88,7 @@ final class InstrumentSweepTest {
 
     /** @param marker text before the list, in a file that has more than the list */
     @ParameterizedTest
+    @Tag("long")
     @CsvFileSource(resources = "lists.csv", delimiter = '|')
     void shouldTradeOrRefuseEveryEntryOfARealList(
             String file, @Nullable String marker, Venue venue, LocalDate day, String outcomes) throws IOException {
