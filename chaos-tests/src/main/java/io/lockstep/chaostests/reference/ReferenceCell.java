@@ -55,7 +55,7 @@ public final class ReferenceCell {
     private static final int ACCOUNTS = 2;
     private static final long START_NS = TimeUnit.MINUTES.toNanos(2);
 
-    /** On the shard of the manual bracket. It quotes wide until {@link #placeBracket}. */
+    /** On the shard of the manual bracket. It quotes wide until {@link #startQuoting}. */
     private static final String MARKET_MAKER = """
             cell.strategies = [{
               id = 3, name = maker, kind = market-maker, shard = 0, start = true
@@ -278,6 +278,11 @@ public final class ReferenceCell {
         try (TraderChecks checks = new TraderChecks(cell, () -> {}, events)) {
             checks.awaitEntry(MAKER);
             placeBracket();
+            if (!checks.hasEntered(MANUAL)) {
+                // A gateway that loses its lease drops an unsent market order, and only the operator can repeat it.
+                placeBracket();
+            }
+            startQuoting();
             // After the last command, which could time out while these JVMs start.
             events.accept("starting the standby gateway, and any edge, notifier and bot runners …");
             cell.startStandbys();
@@ -288,7 +293,6 @@ public final class ReferenceCell {
         }
     }
 
-    /** Then lets the shard's strategies sell near the market. Earlier, the bracket's entry could be rejected as a self-trade. */
     void placeBracket() throws IOException {
         lockstep(
                 "command",
@@ -299,6 +303,10 @@ public final class ReferenceCell {
                 "--type=MARKET",
                 "--bracket-stop=57000",
                 "--bracket-take-profit=72000");
+    }
+
+    /** Lets the strategies on the bracket's shard sell near the market. Before the bracket's entry, that could cause a self-trade. */
+    void startQuoting() throws IOException {
         lockstep("command", "set", MAKER, "halfSpreadPpm", "20");
         if (installation.hasHedgedPositions()) {
             append("trading.strategies.spread.parameters.active = 1");

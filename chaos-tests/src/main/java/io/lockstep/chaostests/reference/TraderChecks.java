@@ -106,6 +106,12 @@ public final class TraderChecks implements AutoCloseable {
         require("no entry has reached the venue", awaitNewEntries(List.of(strategy)));
     }
 
+    /** Waits for an owner's first entry at the venue. False after the timeout. */
+    boolean hasEntered(String owner) throws IOException {
+        return await(() -> ledger().entries(owner) == 0 ? List.of(owner) : List.of())
+                .isEmpty();
+    }
+
     /** @throws IOException unless every position has its stop and backstop */
     void awaitProtection() throws IOException {
         require("positions are unprotected", await(this::unprotected));

@@ -123,6 +123,7 @@ final class LostMachinesTest {
         copySettings();
         Await.until("a quote", INTERVAL, () -> ledger().entries(ReferenceCell.MAKER) > 0);
         cell.placeBracket();
+        cell.startQuoting();
         copySettings();
         awaitTrading(1);
     }
