@@ -151,11 +151,6 @@ final class HedgeWatch {
                         state);
             }
             first.trade(state).forEach(leg -> review(position, leg, state));
-            if (position.isImbalanced()
-                    && !position.isAdmitted()
-                    && position.obstacle() == RejectReason.LEVERAGE_DIFFERS) {
-                disturbances.note(first, state); // the venue has rejected the leverage for an adopted leg's hedge
-            }
             final List<?> status = List.of(position.phase(), position.obstacle());
             if (!status.equals(notedStatus.put(first, status))) {
                 evidence.observer().onNote("the hedged position of " + first + " is " + status);

@@ -39,6 +39,7 @@ final class Balancer {
             position.unseenNs = 0;
         }
         position.fillAgeNs = 0;
+        position.isAdopting &= isImbalanced;
     }
 
     /** A fee for another pair, which takes a few of the leg's coins, does not count. */

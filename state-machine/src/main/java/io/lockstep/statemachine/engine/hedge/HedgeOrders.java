@@ -135,9 +135,7 @@ final class HedgeOrders {
         } else if (lots == 0) {
             lots = second.nearestLots(side, second.minUnits(), reduces);
         }
-        final boolean isPossible = passes(position, second, rules.checkHedge(position, side, lots, newLots));
-        position.isAdmitted |= isPossible && position.hasPhase();
-        return isPossible;
+        return passes(position, second, rules.checkHedge(position, side, lots, newLots));
     }
 
     /** After a loss of records, an imbalance may only be a fill that has not been recovered yet. */

@@ -43,7 +43,7 @@ public final class HedgeValues {
             position.first().pendingDayStarts[i].visit(visitor);
             position.second().pendingDayStarts[i].visit(visitor);
         }
-        position.isAdmitted = visitor.visit(position.isAdmitted ? 1 : 0) != 0;
+        position.isAdopting = visitor.visit(position.isAdopting ? 1 : 0) != 0;
     }
 
     private static void visitPhase(HedgeLeg leg, Visitor visitor) {

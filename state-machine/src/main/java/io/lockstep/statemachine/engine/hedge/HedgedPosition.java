@@ -33,8 +33,8 @@ public final class HedgedPosition {
     /** When the operator last assigned a leg; 0 after any later fill. */
     long assignedNs;
 
-    /** Whether rule 2 has admitted an order since its legs were adopted or assigned. */
-    boolean isAdmitted;
+    /** Whether its legs have not been balanced since it adopted them. */
+    boolean isAdopting;
 
     long targetUnits;
     long sliceUnits;
@@ -185,11 +185,11 @@ public final class HedgedPosition {
     /** The operator may be about to assign the other leg too, so no order restores the balance for {@code giveUpNs}. */
     public void onAssigned() {
         assignedNs = hasPhase() ? all.nowNs() : 0;
-        isAdmitted = false;
     }
 
-    public boolean isAdmitted() {
-        return isAdmitted;
+    /** No slice has checked the leverage for an adopted leg, and a venue cannot change the margin mode after the hedge. */
+    public boolean mayAwaitLeverage() {
+        return isAdopting && imbalanceAgeNs() < get(HedgeSetting.GIVE_UP_NS);
     }
 
     /** The engine moves the first leg to this signed quantity. While it {@linkplain #isLeaving leaves} a trade, only the other side counts. */

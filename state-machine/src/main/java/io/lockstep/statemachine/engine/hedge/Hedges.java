@@ -75,6 +75,7 @@ public final class Hedges {
             position = restore(ownerId, first, second);
             if (levels.has(Behaviour.HEDGED_TRADES)) {
                 position.beginPhases();
+                position.isAdopting = true;
             }
             add(position);
         }

@@ -80,12 +80,18 @@ public final class SharedLeverage {
     }
 
     /**
-     * Whether requests apply to an entry. They do not apply to an order that restores the balance after a slice: the leverage was
-     * checked when that slice was admitted.
+     * Whether requests apply to an entry. An order that restores the balance uses the leverage that the venue has. Only the hedge
+     * of an adopted leg waits first, for a request that can still succeed.
      */
     public static boolean appliesTo(Shard shard, int ownerId, HedgeRole role) {
         final HedgedPosition position = role == HedgeRole.HEDGE ? shard.owners().hedge(ownerId) : null;
-        return position == null || !position.isAdmitted();
+        if (position == null || !position.hasPhase()) {
+            return true;
+        }
+        return position.mayAwaitLeverage()
+                && (differsFor(shard, ownerId)
+                        ? !isUsedByOthers(shard, ownerId)
+                        : shard.leverageRequest().isPending());
     }
 
     public static boolean delaysEntry(Shard shard, int ownerId, HedgeRole role) {
