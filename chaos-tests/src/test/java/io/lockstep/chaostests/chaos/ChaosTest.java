@@ -55,9 +55,7 @@ final class ChaosTest {
         assumeTrue(
                 Images.isEngineThere(),
                 "no Docker engine answers: the tests in containers are left out; .ci/run installs one on Debian");
-        assumeTrue(
-                workload == Workload.SMALL_REFERENCE || Python.isAvailable(),
-                "the reference cell's bot needs Python with NumPy");
+        assumeTrue(Python.isAvailable(), "the reference cell's bot needs Python with NumPy");
         assumeTrue(
                 !scenario.needs(Needs.DISKS) || LoopDisk.arePossible(),
                 "disks whose power can be cut take root, a loop device, e2fsprogs and xfsprogs: left out");
