@@ -146,24 +146,33 @@ final class GatewayHandler implements GatewayInputs {
                 fundedSide(shard, amountUnits, paidNs), transactionId, amountUnits, venueTimeNs, paidNs);
     }
 
-    /** Venues report funding by symbol. If both of its sides were open, the signs of the amount and the rate select one. */
+    /**
+     * Venues report funding by symbol. If both of its sides were open, the signs of the amount and the rate select one.
+     * They also do if no position is known, because it was closed before a level raise or its fill is still missing.
+     */
     private Shard fundedSide(Shard reported, long amountUnits, long paidNs) {
         if (reported.positionSide() == PositionSide.NET || !levels.has(Behaviour.HEDGED_FUNDING)) {
             return reported;
         }
         final boolean isOfLong = (amountUnits < 0) == (reported.book().fundingRatePpb() >= 0);
+        final boolean wasFlat = reported.owners().funding().paidSide(paidNs) == 0;
+        Shard funded = reported;
         for (int id = 0; id < shards.end(); id++) {
             final Shard other = shards.find(id);
-            final int side = other != null && other.book() == reported.book() && other.account() == reported.account()
-                    ? other.owners().funding().paidSide(paidNs)
-                    : 0;
-            if (other != null
-                    && side != 0
-                    && (reported.owners().funding().paidSide(paidNs) == 0 || (side > 0) == isOfLong)) {
+            if (other == null || other.book() != reported.book() || other.account() != reported.account()) {
+                continue;
+            }
+            final int side = other.owners().funding().paidSide(paidNs);
+            if (side != 0 && (wasFlat || (side > 0) == isOfLong)) {
                 return other;
             }
+            if (wasFlat
+                    && other.owners().funding().isByTime()
+                    && other.positionSide() == (isOfLong ? PositionSide.LONG : PositionSide.SHORT)) {
+                funded = other;
+            }
         }
-        return reported;
+        return funded;
     }
 
     @Override

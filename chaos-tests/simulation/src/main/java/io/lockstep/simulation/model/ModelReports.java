@@ -14,6 +14,7 @@ import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -215,16 +216,22 @@ final class ModelReports {
         return reason;
     }
 
-    /** In hedge mode, funding belongs to the open side; if both are open, to the one that the rate makes pay or receive it. */
+    /** In hedge mode, funding belongs to the open side; if both or neither are open, to the one that the rate makes pay or receive it. */
     private ModelShard funded(ModelShard named, long amount, long timeNs) {
         final int sign = (amount < 0) == (named.instrument.fundingPpb >= 0) ? 1 : -1;
-        return world.shards.values().stream()
+        final boolean wasFlat = named.funding.paidSide(timeNs) == 0;
+        final List<ModelShard> sides = world.shards.values().stream()
                 .filter(each -> named.side != PositionSide.NET
                         && each.account == named.account
                         && each.instrument == named.instrument)
+                .toList();
+        return sides.stream()
                 .filter(each -> each.funding.paidSide(timeNs) != 0)
-                .filter(each -> named.funding.paidSide(timeNs) == 0 || each.funding.paidSide(timeNs) == sign)
+                .filter(each -> wasFlat || each.funding.paidSide(timeNs) == sign)
                 .findFirst()
+                .or(() -> sides.stream()
+                        .filter(each -> wasFlat && each.side == (sign > 0 ? PositionSide.LONG : PositionSide.SHORT))
+                        .findFirst())
                 .orElse(named);
     }
 
