@@ -72,6 +72,7 @@ final class ProgramWorldsTest {
                 343_540, // a target during the warm-up was expected to fill
                 350_897, // a target that shrinks while it waits
                 352_003, // a recovery while a hedge was in doubt raised the day's start
+                356_247, // late funding of a short position that closed before a level raise went to the long shard
                 700_290 // a later withdrawal hid one from a gateway's outage
             })
     void shouldPassAWorldThatOnceFailed(long seed) {
