@@ -130,13 +130,17 @@ final class ModelTrades {
         }
         final Holding before = new Holding(world.position(shard), world.cost(shard));
         final long middle = shard.instrument.twiceMiddle().shiftRight(1).longValueExact();
-        final long price = middle > 0 ? middle : entryPrice(shard.instrument, before);
-        exchange(shard, before, units.negate(), price, null);
-        exchangeCapital(shard, units, shard.instrument.value(price, units.negate()));
-        if (world.ledger.post()) {
+        if ((middle > 0 && postWriteOff(shard, before, units, middle))
+                || postWriteOff(shard, before, units, entryPrice(shard.instrument, before))) {
             coins.divide(shard, before.units, true, true);
             reviewOwner(shard);
         }
+    }
+
+    private boolean postWriteOff(ModelShard shard, Holding before, BigInteger units, long price) {
+        exchange(shard, before, units.negate(), price, null);
+        exchangeCapital(shard, units, shard.instrument.value(price, units.negate()));
+        return world.ledger.post();
     }
 
     private static long entryPrice(ModelInstrument instrument, Holding held) {

@@ -144,15 +144,25 @@ final class Coins {
         }
     }
 
+    /** If the value at the mid price overflows, the entry price is used, because a later quote causes no review. */
     private void writeOff(Shard shard, long units) {
-        final long ticks = Transfers.valuationTicks(shard);
-        if (units != 0 && bookkeeper.bookWriteOff(shard, units, ticks)) {
-            transfers.begin(-units, ticks);
-            transfers.reduceSuspense(shard);
-            transfers.reduceAll(shard);
-            Transfers.finish(shard);
-            out.positionChanged(shard);
-            ends.afterTransfer(shard, ExitPolicy.Commands.NO_OWNER);
+        if (units != 0
+                && !writeOffAt(shard, units, Transfers.valuationTicks(shard))
+                && shard.owners().completeExits()) {
+            writeOffAt(shard, units, Transfers.entryTicks(shard));
         }
+    }
+
+    private boolean writeOffAt(Shard shard, long units, long ticks) {
+        if (!bookkeeper.bookWriteOff(shard, units, ticks)) {
+            return false;
+        }
+        transfers.begin(-units, ticks);
+        transfers.reduceSuspense(shard);
+        transfers.reduceAll(shard);
+        Transfers.finish(shard);
+        out.positionChanged(shard);
+        ends.afterTransfer(shard, ExitPolicy.Commands.NO_OWNER);
+        return true;
     }
 }

@@ -153,10 +153,12 @@ final class Transfers {
     /** The price of a change without a trade: the mid price, or else the average entry price. */
     static long valuationTicks(Shard shard) {
         final long midTicks = shard.book().twiceMidTicks() / 2;
-        return midTicks > 0
-                ? midTicks
-                : averageTicks(
-                        shard, shard.position().costUnits(), shard.position().units());
+        return midTicks > 0 ? midTicks : entryTicks(shard);
+    }
+
+    static long entryTicks(Shard shard) {
+        return averageTicks(
+                shard, shard.position().costUnits(), shard.position().units());
     }
 
     static long averageTicks(Shard shard, long costUnits, long units) {
