@@ -154,7 +154,7 @@ final class EngineRulesTest {
 
         assertThat(CLASSES.stream().flatMap(type -> type.getMethodCallsFromSelf().stream()))
                 .filteredOn(call -> checks.contains(call.getTargetOwner().getSimpleName() + "." + call.getName()))
-                .hasSize(27);
+                .hasSize(28);
     }
 
     @Test
