@@ -154,7 +154,8 @@ final class GatewayHandler implements GatewayInputs {
         if (reported.positionSide() == PositionSide.NET || !levels.has(Behaviour.HEDGED_FUNDING)) {
             return reported;
         }
-        final boolean isOfLong = (amountUnits < 0) == (reported.book().fundingRatePpb() >= 0);
+        final boolean isOfLong =
+                (amountUnits < 0) == (reported.owners().funding().ratePpbAt(paidNs) >= 0);
         final boolean wasFlat = reported.owners().funding().paidSide(paidNs) == 0;
         Shard funded = reported;
         for (int id = 0; id < shards.end(); id++) {

@@ -50,7 +50,7 @@ final class ModelFunding {
             book(world, payments.removeLast(), -1);
             add(world, dated(timeNs, amount, last.ratePpb, last.mark));
         } else {
-            add(world, dated(timeNs, amount, shard.instrument.fundingPpb, shard.instrument.mark));
+            add(world, dated(timeNs, amount, ratePpb(timeNs), shard.instrument.mark));
         }
     }
 
@@ -58,6 +58,14 @@ final class ModelFunding {
         if (payments.isEmpty() || scheduledNs(payments.getLast().timeNs) < timeNs) {
             add(world, new Payment(timeNs, 0, ratePpb, shard.instrument.mark));
         }
+    }
+
+    long ratePpb(long timeNs) {
+        return payments.reversed().stream()
+                .filter(each -> each.timeNs > 0 && scheduledNs(each.timeNs) == scheduledNs(timeNs))
+                .map(Payment::ratePpb)
+                .findFirst()
+                .orElse(shard.instrument.fundingPpb);
     }
 
     int paidSide(long timeNs) {

@@ -218,7 +218,7 @@ final class ModelReports {
 
     /** In hedge mode, funding belongs to the open side; if both or neither are open, to the one that the rate makes pay or receive it. */
     private ModelShard funded(ModelShard named, long amount, long timeNs) {
-        final int sign = (amount < 0) == (named.instrument.fundingPpb >= 0) ? 1 : -1;
+        final int sign = (amount < 0) == (named.funding.ratePpb(timeNs) >= 0) ? 1 : -1;
         final boolean wasFlat = named.funding.paidSide(timeNs) == 0;
         final List<ModelShard> sides = world.shards.values().stream()
                 .filter(each -> named.side != PositionSide.NET

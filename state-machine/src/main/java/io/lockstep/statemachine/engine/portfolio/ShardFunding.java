@@ -107,6 +107,16 @@ public final class ShardFunding {
         return Long.signum(netUnits != 0 ? netUnits : unitsAt(scheduledNs(timeNs) - 1, 0));
     }
 
+    /** The rate that was announced for a payment's funding time. The current rate applies if that time is unknown. */
+    public long ratePpbAt(long timeNs) {
+        for (int at = 0; at < payments.length; at += FIELDS) {
+            if (payments[at + TIME_NS] > 0 && scheduledNs(payments[at + TIME_NS]) == scheduledNs(timeNs)) {
+                return payments[at + RATE_PPB];
+            }
+        }
+        return shard.book().fundingRatePpb();
+    }
+
     /** The ledger has booked a payment of the venue. */
     public void onPayment(long amountUnits, long timeNs) {
         if (!isByTime()) {
@@ -118,7 +128,7 @@ public final class ShardFunding {
             payments[TIME_NS] = timeNs;
             payments[AMOUNT] = amountUnits;
         } else {
-            add(timeNs, amountUnits, shard.book().fundingRatePpb());
+            add(timeNs, amountUnits, ratePpbAt(timeNs));
         }
         // A mark price can overtake a fill of the same time, so the amount decides whether such fills count.
         if (errorUnits(0, unitsAt(timeNs + 1, 0)) < errorUnits(0, unitsAt(timeNs, 0))) {
