@@ -10,6 +10,7 @@
 
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>codecs</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>services</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>state-machine</artifactId></dependency>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
   </dependencies>

@@ -1,7 +1,5 @@
 package io.lockstep.archivetools.recorded;
 
-import io.lockstep.codecs.PlainInstrument;
-import io.lockstep.codecs.PlainOrder;
 import io.lockstep.codecs.log.BestQuoteEncoder;
 import io.lockstep.codecs.log.CheckpointRequestEncoder;
 import io.lockstep.codecs.log.ExecutionKind;
@@ -22,6 +20,8 @@ import io.lockstep.codecs.log.SubmitOrdersEncoder;
 import io.lockstep.codecs.log.TimeInForce;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.process.ProcessClock;
+import io.lockstep.services.PlainInstrument;
+import io.lockstep.services.PlainOrder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;

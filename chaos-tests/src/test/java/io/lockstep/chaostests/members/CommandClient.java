@@ -1,8 +1,6 @@
 package io.lockstep.chaostests.members;
 
 import io.aeron.driver.MediaDriver;
-import io.lockstep.codecs.PlainInstrument;
-import io.lockstep.codecs.PlainOrder;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.log.InstrumentDefinedEncoder;
 import io.lockstep.codecs.log.OrderType;
@@ -18,6 +16,8 @@ import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.log.ClusterLink;
 import io.lockstep.process.log.EmbeddedDriver;
 import io.lockstep.process.log.LogWriter;
+import io.lockstep.services.PlainInstrument;
+import io.lockstep.services.PlainOrder;
 import java.io.IOException;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;

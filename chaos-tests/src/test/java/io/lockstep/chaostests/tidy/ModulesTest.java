@@ -57,7 +57,7 @@ final class ModulesTest {
         chaos-tests: archive-tools cell cluster-node codecs connect events firm-risk gateway-egress gateway-ingress process\
          services state-machine venue-simulator
         chaos-tests/services: codecs
-        chaos-tests/testkit: codecs state-machine
+        chaos-tests/testkit: codecs services state-machine
         chaos-tests/simulation: cell codecs commands events firm-risk gateway-egress gateway-ingress observer process services state-machine\
          strategies testkit venue-simulator
         chaos-tests/benchmarks: archive-tools backtest cell chaos-tests cluster-node codecs commands connect edge events\

@@ -1,7 +1,5 @@
 package io.lockstep.testkit;
 
-import io.lockstep.codecs.PlainInstrument;
-import io.lockstep.codecs.PlainOrder;
 import io.lockstep.codecs.log.BalanceReportEncoder;
 import io.lockstep.codecs.log.BestQuoteEncoder;
 import io.lockstep.codecs.log.ChangeDecidedEncoder;
@@ -32,6 +30,8 @@ import io.lockstep.codecs.log.SubmitOrdersEncoder;
 import io.lockstep.codecs.log.TimeInForce;
 import io.lockstep.codecs.log.TradeEncoder;
 import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.services.PlainInstrument;
+import io.lockstep.services.PlainOrder;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.session.Role;
 import java.io.IOException;

@@ -2,8 +2,6 @@ package io.lockstep.cell;
 
 import io.lockstep.clusternode.service.MarketNeeds;
 import io.lockstep.codecs.InputBatch;
-import io.lockstep.codecs.PlainInstrument;
-import io.lockstep.codecs.PlainOrder;
 import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.InstrumentDefinedEncoder;
 import io.lockstep.codecs.log.InstrumentKind;
@@ -19,6 +17,8 @@ import io.lockstep.gatewayingress.feed.MarketData;
 import io.lockstep.gatewayingress.feed.MarketDataWriter;
 import io.lockstep.gatewayingress.feed.MarketFilter;
 import io.lockstep.process.log.LogWriter;
+import io.lockstep.services.PlainInstrument;
+import io.lockstep.services.PlainOrder;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lockstep.archivetools.ArchiveMain;
 import io.lockstep.cell.audit.VenueLedgerFile;
-import io.lockstep.codecs.PlainOrder;
 import io.lockstep.codecs.log.ChangeDecidedEncoder;
 import io.lockstep.codecs.log.OrderType;
 import io.lockstep.codecs.log.Side;
@@ -21,6 +20,7 @@ import io.lockstep.gatewayingress.command.Commands;
 import io.lockstep.gatewayingress.command.OperatorConfig;
 import io.lockstep.gatewayingress.command.OperatorDesk;
 import io.lockstep.services.ChildOutput;
+import io.lockstep.services.PlainOrder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

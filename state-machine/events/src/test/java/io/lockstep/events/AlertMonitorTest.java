@@ -8,7 +8,6 @@ import static io.lockstep.events.ScriptedLog.OPERATOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.lockstep.codecs.PlainInstrument;
 import io.lockstep.codecs.log.BalanceReportEncoder;
 import io.lockstep.codecs.log.BotDeploymentChangedEncoder;
 import io.lockstep.codecs.log.ChangeDecidedEncoder;
@@ -39,6 +38,7 @@ import io.lockstep.events.alerts.Notification;
 import io.lockstep.events.alerts.Thresholds;
 import io.lockstep.events.alerts.Topic;
 import io.lockstep.events.stream.StreamStart;
+import io.lockstep.services.PlainInstrument;
 import io.lockstep.statemachine.engine.Shard;
 import java.io.IOException;
 import java.time.Duration;

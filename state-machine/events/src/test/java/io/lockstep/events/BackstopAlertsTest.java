@@ -6,7 +6,6 @@ import static io.lockstep.events.ScriptedLog.OPERATOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.ClientOrderId;
-import io.lockstep.codecs.PlainInstrument;
 import io.lockstep.codecs.log.ExecutionKind;
 import io.lockstep.codecs.log.ExecutionReportEncoder;
 import io.lockstep.codecs.log.FillOrigin;
@@ -18,6 +17,7 @@ import io.lockstep.codecs.log.Scope;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.events.alerts.Topic;
+import io.lockstep.services.PlainInstrument;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -5,7 +5,6 @@ import static io.lockstep.events.ScriptedLog.GATEWAY;
 import static io.lockstep.events.ScriptedLog.OPERATOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lockstep.codecs.PlainInstrument;
 import io.lockstep.codecs.log.BalanceReportEncoder;
 import io.lockstep.codecs.log.InstrumentDefinedEncoder;
 import io.lockstep.codecs.log.InstrumentKind;
@@ -17,6 +16,7 @@ import io.lockstep.codecs.log.MarginReportEncoder;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.events.alerts.Topic;
+import io.lockstep.services.PlainInstrument;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,6 +1,5 @@
 package io.lockstep.statemachine.story;
 
-import io.lockstep.codecs.PlainInstrument;
 import io.lockstep.codecs.TargetDigest;
 import io.lockstep.codecs.log.Algorithm;
 import io.lockstep.codecs.log.ExecutionKind;
@@ -18,6 +17,7 @@ import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.outbox.CancelAttemptDecoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.PlaceOrderDecoder;
+import io.lockstep.services.PlainInstrument;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.session.Role;

@@ -2,7 +2,6 @@ package io.lockstep.benchmarks.engine;
 
 import io.lockstep.benchmarks.workload.EngineSetup;
 import io.lockstep.benchmarks.workload.MarketRing;
-import io.lockstep.codecs.PlainOrder;
 import io.lockstep.codecs.log.BestQuoteEncoder;
 import io.lockstep.codecs.log.ExecutionKind;
 import io.lockstep.codecs.log.OrderType;
@@ -11,6 +10,7 @@ import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.log.SubmitOrdersEncoder;
 import io.lockstep.codecs.log.TimeInForce;
 import io.lockstep.codecs.log.TradeStopSetEncoder;
+import io.lockstep.services.PlainOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.protection.BackstopState;
 import io.lockstep.statemachine.engine.protection.Protection;

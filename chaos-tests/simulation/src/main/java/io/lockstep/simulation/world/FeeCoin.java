@@ -1,6 +1,5 @@
 package io.lockstep.simulation.world;
 
-import io.lockstep.codecs.PlainInstrument;
 import io.lockstep.codecs.log.BestQuoteEncoder;
 import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.FeedStatusEncoder;
@@ -9,6 +8,7 @@ import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FeedTerms;
 import io.lockstep.gatewayingress.feed.MarketData;
+import io.lockstep.services.PlainInstrument;
 
 /** A coin that has a constant price and no shard, and only pays fees. */
 public final class FeeCoin {

@@ -1,6 +1,5 @@
 package io.lockstep.simulation.world;
 
-import io.lockstep.codecs.PlainOrder;
 import io.lockstep.codecs.log.AmendOrderEncoder;
 import io.lockstep.codecs.log.CancelOrderEncoder;
 import io.lockstep.codecs.log.OrderType;
@@ -10,6 +9,7 @@ import io.lockstep.codecs.log.SubmitOrdersEncoder;
 import io.lockstep.codecs.log.TimeInForce;
 import io.lockstep.codecs.log.TradingState;
 import io.lockstep.codecs.log.TradingStateSetEncoder;
+import io.lockstep.services.PlainOrder;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;

@@ -1,6 +1,5 @@
 package io.lockstep.simulation.world;
 
-import io.lockstep.codecs.PlainInstrument;
 import io.lockstep.codecs.log.InstrumentDefinedEncoder;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.InstrumentStatus;
@@ -8,6 +7,7 @@ import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FeedTerms;
+import io.lockstep.services.PlainInstrument;
 import io.lockstep.venue.FrontEnd;
 import java.math.BigDecimal;
 import java.util.List;

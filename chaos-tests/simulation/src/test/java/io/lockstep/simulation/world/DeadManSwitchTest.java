@@ -2,13 +2,13 @@ package io.lockstep.simulation.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lockstep.codecs.PlainOrder;
 import io.lockstep.codecs.log.CancelOrderEncoder;
 import io.lockstep.codecs.log.OrderType;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.log.SubmitOrdersEncoder;
 import io.lockstep.codecs.log.TimeInForce;
 import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.services.PlainOrder;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;

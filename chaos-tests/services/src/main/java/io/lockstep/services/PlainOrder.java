@@ -1,5 +1,6 @@
-package io.lockstep.codecs;
+package io.lockstep.services;
 
+import io.lockstep.codecs.TargetDigest;
 import io.lockstep.codecs.log.Algorithm;
 import io.lockstep.codecs.log.ListKind;
 import io.lockstep.codecs.log.OrderType;

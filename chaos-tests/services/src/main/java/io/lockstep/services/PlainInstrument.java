@@ -1,4 +1,4 @@
-package io.lockstep.codecs;
+package io.lockstep.services;
 
 import io.lockstep.codecs.log.InstrumentDefinedEncoder;
 import io.lockstep.codecs.log.InstrumentKind;
