@@ -11,7 +11,7 @@ import io.lockstep.statemachine.engine.hedge.Hedges;
 
 /** The snapshot rows of hedged positions. */
 final class HedgeTable {
-    private static final int MAX_VALUES = 192;
+    private static final int MAX_VALUES = 256;
 
     private HedgeTable() {}
 

@@ -22,7 +22,7 @@ public final class DayStartFills {
     /** Call it after {@link Hedges#onFill}, which may set the first basis. */
     public void onFill(SyntheticOrder order, long priceTicks, long lots) {
         final HedgedPosition position = order.shard().owners().hedge(order.ownerId());
-        if (position == null || position.leg(order.shard()).partnerTicksWhenSent == 0) {
+        if (position == null || position.leg(order.shard()).sentPrices.isEmpty()) {
             return;
         }
         for (RiskScope scope : scopes.of(order.shard(), order.ownerId())) {
@@ -36,12 +36,12 @@ public final class DayStartFills {
 
     /**
      * Only the move between the fill's price and the day's start counts, because the order may have filled after a part
-     * of the move, or after the day started. It counts at most as much as the move since the order was sent.
+     * of the move, or after the day started. It counts at most as much as the move since one of the leg's orders was sent.
      */
     private long takeUnits(RiskScope scope, HedgedPosition position, SyntheticOrder order, long priceTicks, long lots) {
         final HedgeLeg leg = position.leg(order.shard());
         final HedgeLeg partner = position.partner(leg);
-        final PendingDayStart pending = leg.pendingDayStarts[scope.kind().ordinal()];
+        final PendingOrders pending = leg.pendingDayStarts[scope.kind().ordinal()];
         final long startTicks = pending.partnerTicks();
         final long openLots = pending.openUnits() / partner.unitsPerLot();
         pending.onFill(order, leg.unitsOf(lots));
@@ -49,11 +49,7 @@ public final class DayStartFills {
         if (filledLots == 0) {
             return 0;
         }
-        final long sentTicks = leg.partnerTicksWhenSent;
-        final long ticks = leg.ticksAtBasis() <= 0
-                ? sentTicks
-                : Money.multiplyDivide(priceTicks, partner.ticksAtBasis(), leg.ticksAtBasis());
-        final long fillTicks = Math.clamp(ticks, Math.min(sentTicks, startTicks), Math.max(sentTicks, startTicks));
+        final long fillTicks = leg.sentPrices.fillTicks(leg, partner, order.side(), priceTicks, startTicks);
         return partner.moveUnits(valuation, fillTicks, startTicks, filledLots);
     }
 }

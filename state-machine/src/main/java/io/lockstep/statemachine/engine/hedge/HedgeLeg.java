@@ -40,13 +40,16 @@ public final class HedgeLeg {
     /** Whether a stop or a close ends the trade on this leg, without waiting for the other. */
     boolean closesAlone;
 
-    /** The other leg's price when this leg's unresolved immediate orders began; 0 if there are none. */
-    long partnerTicksWhenSent;
+    /** Empty at behaviour level 10. */
+    final SentPrices sentPrices = new SentPrices();
 
-    /** By kind of scope: a leg counts towards one scope of each kind. */
-    final PendingPeak[] pendingPeaks = new PendingPeak[Scope.values().length];
+    /** By kind of scope, because a leg counts towards one scope of each kind. The legs of a scope record the same review. */
+    final PendingPeak[] jointPeaks = new PendingPeak[Scope.values().length];
 
-    final PendingDayStart[] pendingDayStarts = new PendingDayStart[Scope.values().length];
+    /** The best review for this leg alone, which a higher gain of another leg in doubt must not displace. */
+    final PendingPeak[] ownPeaks = new PendingPeak[Scope.values().length];
+
+    final PendingOrders[] pendingDayStarts = new PendingOrders[Scope.values().length];
 
     final long[] nextExits = new long[NextExits.FIELDS];
 
@@ -55,9 +58,10 @@ public final class HedgeLeg {
         this.ownerId = ownerId;
         divisor = CoinMultiples.divisor(shard.instrument(), other.instrument());
         knownUnits = units();
-        for (int i = 0; i < pendingPeaks.length; i++) {
-            pendingPeaks[i] = new PendingPeak();
-            pendingDayStarts[i] = new PendingDayStart();
+        for (int i = 0; i < ownPeaks.length; i++) {
+            jointPeaks[i] = new PendingPeak();
+            ownPeaks[i] = new PendingPeak();
+            pendingDayStarts[i] = new PendingOrders();
         }
     }
 
@@ -107,6 +111,17 @@ public final class HedgeLeg {
         long lots = 0;
         for (SyntheticOrder order = firstOrder(); order != null; order = nextOrder(order)) {
             if (order.orderId() <= lastOrderId && isImmediate(order, side)) {
+                lots += order.attempt().liveLots();
+            }
+        }
+        return unitsOf(lots);
+    }
+
+    /** The part of {@link #liveUnits} that the engine has sent to remove an imbalance. */
+    long liveHedgeUnits(Side side) {
+        long lots = 0;
+        for (SyntheticOrder order = firstOrder(); order != null; order = nextOrder(order)) {
+            if (order.hedgeRole() == HedgeRole.HEDGE && isImmediate(order, side)) {
                 lots += order.attempt().liveLots();
             }
         }

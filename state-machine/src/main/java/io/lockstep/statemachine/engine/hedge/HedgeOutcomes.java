@@ -37,19 +37,35 @@ final class HedgeOutcomes {
                 : RejectReason.NONE;
     }
 
-    /** Keeps the other leg's price from the moment at which this leg's unresolved immediate orders began. */
-    static void notePartnerPrice(HedgedPosition position, HedgeLeg leg) {
-        final long liveUnits = position.hasPhase() ? leg.liveUnits(Side.BUY) + leg.liveUnits(Side.SELL) : 0;
-        for (PendingPeak peak : leg.pendingPeaks) {
-            peak.resolve(leg.units(), liveUnits);
+    /** Settles the quantity that has ended without a fill, and keeps the other leg's price for a new attempt. */
+    static void trackUnresolved(HedgedPosition position, SyntheticOrder order) {
+        final HedgeLeg leg = position.leg(order.shard());
+        for (int i = 0; i < leg.ownPeaks.length; i++) {
+            leg.jointPeaks[i].resolve(leg);
+            leg.ownPeaks[i].resolve(leg);
+            leg.pendingDayStarts[i].resolve(leg);
         }
-        for (PendingDayStart start : leg.pendingDayStarts) {
-            start.resolve(leg);
+        final boolean isNew = order.attempt().state() == OrderState.PENDING
+                && order.goal() == SyntheticOrder.Goal.FILL
+                && HedgeLeg.isImmediate(order, order.side());
+        if (!position.hasPhase() || leg.liveUnits(Side.BUY) + leg.liveUnits(Side.SELL) == 0) {
+            leg.sentPrices.clear();
+        } else if (isNew || leg.sentPrices.isEmpty()) {
+            leg.sentPrices.add(position.partner(leg).ticksAtBasis());
         }
-        if (liveUnits == 0) {
-            leg.partnerTicksWhenSent = 0;
-        } else if (leg.partnerTicksWhenSent == 0) {
-            leg.partnerTicksWhenSent = position.partner(leg).ticksAtBasis();
+    }
+
+    /** Call it before the attempt counts the fill. */
+    private static void settlePeaks(HedgedPosition position, SyntheticOrder order, long priceTicks, long lots) {
+        final HedgeLeg leg = position.leg(order.shard());
+        if (leg.sentPrices.isEmpty()) {
+            return;
+        }
+        final long worstTicks = leg.sentPrices.worstTicks(order.side());
+        final long ticks = leg.sentPrices.fillTicks(leg, position.partner(leg), order.side(), priceTicks, worstTicks);
+        for (int i = 0; i < leg.ownPeaks.length; i++) {
+            leg.jointPeaks[i].onFill(leg, order, leg.unitsOf(lots), ticks);
+            leg.ownPeaks[i].onFill(leg, order, leg.unitsOf(lots), ticks);
         }
     }
 
@@ -62,6 +78,7 @@ final class HedgeOutcomes {
 
     static void onFill(HedgedPosition position, SyntheticOrder order, long priceTicks, long lots, long nowNs) {
         final HedgeLeg leg = position.leg(order.shard());
+        settlePeaks(position, order, priceTicks, lots);
         position.assignedNs = 0;
         if (order.hedgeRole() != HedgeRole.NONE || isHedgedOrder(position, order)) {
             leg.knownUnits = leg.units();

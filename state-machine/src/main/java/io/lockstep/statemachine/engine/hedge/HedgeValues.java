@@ -37,19 +37,18 @@ public final class HedgeValues {
         position.assignedNs = visitor.visit(position.assignedNs);
         visitPhase(position.first(), visitor);
         visitPhase(position.second(), visitor);
-        for (int i = 0; i < position.first().pendingPeaks.length; i++) {
-            position.first().pendingPeaks[i].visit(visitor);
-            position.second().pendingPeaks[i].visit(visitor);
-            position.first().pendingDayStarts[i].visit(visitor);
-            position.second().pendingDayStarts[i].visit(visitor);
-        }
         position.isAdopting = visitor.visit(position.isAdopting ? 1 : 0) != 0;
     }
 
     private static void visitPhase(HedgeLeg leg, Visitor visitor) {
         leg.closesAlone = visitor.visit(leg.closesAlone ? 1 : 0) != 0;
         leg.rejection = REASONS[(int) visitor.visit(leg.rejection.ordinal())];
-        leg.partnerTicksWhenSent = visitor.visit(leg.partnerTicksWhenSent);
+        leg.sentPrices.visit(visitor);
+        for (int i = 0; i < leg.ownPeaks.length; i++) {
+            leg.jointPeaks[i].visit(visitor);
+            leg.ownPeaks[i].visit(visitor);
+            leg.pendingDayStarts[i].visit(visitor);
+        }
         for (int i = 0; i < leg.nextExits.length; i++) {
             leg.nextExits[i] = visitor.visit(leg.nextExits[i]);
         }

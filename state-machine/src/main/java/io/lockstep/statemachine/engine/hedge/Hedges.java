@@ -198,7 +198,7 @@ public final class Hedges {
         final HedgedPosition position = count == 0 ? null : touch(order.ownerId(), order.shard());
         if (position != null) {
             HedgeOutcomes.onOrder(position, order, nowNs());
-            HedgeOutcomes.notePartnerPrice(position, position.leg(order.shard()));
+            HedgeOutcomes.trackUnresolved(position, order);
         }
     }
 

@@ -29,10 +29,23 @@ public final class UnresolvedHedges {
     public long lossUnits(RiskScope scope) {
         long units = 0;
         for (HedgedPosition each = hedges.first(); each != null; each = each.next) {
-            units = Money.sum(units, Math.max(0, -profitUnits(scope, each, each.first())));
-            units = Money.sum(units, Math.max(0, -profitUnits(scope, each, each.second())));
+            units = Money.sum(units, lossUnits(scope, each, each.first()));
+            units = Money.sum(units, lossUnits(scope, each, each.second()));
         }
         return units == Money.OVERFLOW ? 0 : units;
+    }
+
+    private long lossUnits(RiskScope scope, HedgedPosition position, HedgeLeg leg) {
+        return leg.sentPrices.isEmpty() || !counts(scope, leg)
+                ? 0
+                : Money.sum(lossUnits(position, leg, Side.BUY), lossUnits(position, leg, Side.SELL));
+    }
+
+    private long lossUnits(HedgedPosition position, HedgeLeg leg, Side side) {
+        final HedgeLeg partner = position.partner(leg);
+        final long lots = openUnits(position, leg, side) / partner.unitsPerLot();
+        return Math.max(
+                0, -partner.moveUnits(valuation, leg.sentPrices.worstTicks(side), partner.ticksAtBasis(), lots));
     }
 
     /** Records the orders whose fills {@link DayStartFills} must add to a scope's new day's start. */
@@ -44,72 +57,84 @@ public final class UnresolvedHedges {
     }
 
     private void onDayStart(RiskScope scope, HedgedPosition position, HedgeLeg leg) {
-        if (portfolio.counts(scope, leg.shard(), position.ownerId())) {
-            final long units = leg.partnerTicksWhenSent == 0 ? 0 : signedOpenUnits(position, leg);
-            final PendingDayStart pending = leg.pendingDayStarts[scope.kind().ordinal()];
+        if (counts(scope, leg)) {
+            final long buyUnits = openUnits(position, leg, Side.BUY);
+            final long sellUnits = openUnits(position, leg, Side.SELL);
+            final long units = leg.sentPrices.isEmpty() ? 0 : buyUnits > -sellUnits ? buyUnits : sellUnits;
+            final PendingOrders pending = leg.pendingDayStarts[scope.kind().ordinal()];
             pending.set(units, leg.lastOrderId(), position.partner(leg).ticksAtBasis());
         }
     }
 
     /**
-     * The highest PnL of an earlier review that the outcome of an order has since confirmed; {@link Long#MIN_VALUE} if
-     * there is none.
+     * Returns the highest PnL of an earlier review that outcomes have since confirmed, or {@link Long#MIN_VALUE}.
+     * Records this review in place of an earlier one if it can still become a higher peak.
+     *
+     * @param profitUnits the booked PnL
+     * @param lossUnits the result of {@link #lossUnits(RiskScope)}
      */
-    public long confirmedUnits(RiskScope scope) {
-        long units = PendingPeak.NONE;
+    public long reviewPeak(RiskScope scope, long profitUnits, long lossUnits) {
+        final int kind = scope.kind().ordinal();
+        long jointBase = PendingPeak.NONE;
+        long jointConfirmed = 0;
+        long jointGain = 0;
         for (HedgedPosition each = hedges.first(); each != null; each = each.next) {
-            units = Math.max(units, confirmedUnits(scope, each.first()));
-            units = Math.max(units, confirmedUnits(scope, each.second()));
+            for (HedgeLeg leg = each.first(); leg != null; leg = leg == each.first() ? each.second() : null) {
+                if (counts(scope, leg)) {
+                    jointBase = Math.max(jointBase, leg.jointPeaks[kind].baseUnits());
+                    jointConfirmed = Money.sum(jointConfirmed, leg.jointPeaks[kind].confirmedUnits());
+                    jointGain = Money.sum(jointGain, leg.jointPeaks[kind].gainUnits());
+                }
+            }
         }
-        return units;
-    }
-
-    private long confirmedUnits(RiskScope scope, HedgeLeg leg) {
-        return portfolio.counts(scope, leg.shard(), leg.ownerId())
-                ? leg.pendingPeaks[scope.kind().ordinal()].confirmedUnits()
-                : PendingPeak.NONE;
-    }
-
-    /** Drops the peaks that a review has counted, and keeps the gains that it could not count yet. */
-    public void onReviewed(RiskScope scope, long atOwnPrices, long lowestIfFilled) {
+        final long jointPeak = Money.sum(jointBase, jointConfirmed);
+        final boolean isHighest = lossUnits > 0 && profitUnits > Money.sum(jointPeak, jointGain);
+        final long baseUnits = Money.sum(profitUnits, -lossUnits);
+        long peakUnits = jointPeak;
         for (HedgedPosition each = hedges.first(); each != null; each = each.next) {
-            onReviewed(scope, each, each.first(), atOwnPrices, lowestIfFilled);
-            onReviewed(scope, each, each.second(), atOwnPrices, lowestIfFilled);
+            for (HedgeLeg leg = each.first(); leg != null; leg = leg == each.first() ? each.second() : null) {
+                if (counts(scope, leg)) {
+                    leg.jointPeaks[kind].rebase(jointPeak);
+                    if (isHighest) {
+                        record(leg.jointPeaks[kind], each, leg, baseUnits);
+                    }
+                    peakUnits = Math.max(peakUnits, reviewOwnPeak(scope, each, leg, baseUnits));
+                }
+            }
         }
+        return peakUnits;
     }
 
-    private void onReviewed(
-            RiskScope scope, HedgedPosition position, HedgeLeg leg, long atOwnPrices, long lowestIfFilled) {
-        if (!portfolio.counts(scope, leg.shard(), position.ownerId())) {
-            return;
+    private long reviewOwnPeak(RiskScope scope, HedgedPosition position, HedgeLeg leg, long baseUnits) {
+        final PendingPeak own = leg.ownPeaks[scope.kind().ordinal()];
+        final long peakUnits = Money.sum(own.baseUnits(), own.confirmedUnits());
+        own.rebase(peakUnits);
+        final long gainUnits = lossUnits(scope, position, leg);
+        if (gainUnits > 0 && Money.sum(baseUnits, gainUnits) > Money.sum(own.baseUnits(), own.gainUnits())) {
+            record(own, position, leg, baseUnits);
         }
-        final PendingPeak pending = leg.pendingPeaks[scope.kind().ordinal()];
-        pending.clearConfirmed();
-        final long gainUnits = -profitUnits(scope, position, leg);
-        if (gainUnits > 0) {
-            final long peakUnits = Math.min(atOwnPrices, Money.sum(lowestIfFilled, gainUnits));
-            pending.offer(peakUnits, gainUnits, openUnits(position, leg), leg.units());
-        }
+        return peakUnits;
     }
 
-    private static Side balancingSide(HedgedPosition position) {
-        return position.imbalanceUnits() > 0 ? Side.SELL : Side.BUY;
+    private void record(PendingPeak peak, HedgedPosition position, HedgeLeg leg, long baseUnits) {
+        final Side side =
+                lossUnits(position, leg, Side.BUY) > lossUnits(position, leg, Side.SELL) ? Side.BUY : Side.SELL;
+        peak.set(
+                baseUnits,
+                baseUnits == Money.OVERFLOW ? 0 : lossUnits(position, leg, side),
+                leg,
+                openUnits(position, leg, side),
+                leg.sentPrices.worstTicks(side),
+                position.partner(leg).ticksAtBasis());
     }
 
-    private static long openUnits(HedgedPosition position, HedgeLeg leg) {
-        return Math.min(Math.abs(position.imbalanceUnits()), leg.liveUnits(balancingSide(position)));
+    private boolean counts(RiskScope scope, HedgeLeg leg) {
+        return portfolio.counts(scope, leg.shard(), leg.ownerId());
     }
 
-    private static long signedOpenUnits(HedgedPosition position, HedgeLeg leg) {
-        return balancingSide(position).sign() * openUnits(position, leg);
-    }
-
-    private long profitUnits(RiskScope scope, HedgedPosition position, HedgeLeg leg) {
-        if (leg.partnerTicksWhenSent == 0 || !portfolio.counts(scope, leg.shard(), position.ownerId())) {
-            return 0;
-        }
-        final HedgeLeg partner = position.partner(leg);
-        final long lots = signedOpenUnits(position, leg) / partner.unitsPerLot();
-        return partner.moveUnits(valuation, leg.partnerTicksWhenSent, partner.ticksAtBasis(), lots);
+    /** Negative for sells. A hedge may have filled even if the other leg has since removed the imbalance. */
+    private static long openUnits(HedgedPosition position, HedgeLeg leg, Side side) {
+        final long balancingUnits = Math.min(-side.sign() * position.imbalanceUnits(), leg.liveUnits(side));
+        return side.sign() * Math.max(balancingUnits, leg.liveHedgeUnits(side));
     }
 }

@@ -122,7 +122,8 @@ public final class LossReview {
         }
         final long atOwnPrices = portfolio.profitUnits(scope, levels.has(Behaviour.LOSSES_AT_LAST_PRICES));
         final long atBasis = Money.sum(atOwnPrices, portfolio.basisCorrectionUnits(scope));
-        final long lowestIfFilled = Money.sum(atBasis, -unresolved.lossUnits(scope));
+        final long lossIfFilled = unresolved.lossUnits(scope);
+        final long lowestIfFilled = Money.sum(atBasis, -lossIfFilled);
         if (lowestIfFilled == Money.OVERFLOW) {
             return;
         }
@@ -135,8 +136,7 @@ public final class LossReview {
         }
         final long today = clock.nowNs() / DAY_NS;
         final long certainProfit = Math.min(atOwnPrices, lowestIfFilled);
-        final long confirmedPeak = unresolved.confirmedUnits(scope);
-        unresolved.onReviewed(scope, atOwnPrices, lowestIfFilled);
+        final long confirmedPeak = unresolved.reviewPeak(scope, lowerProfit, lossIfFilled);
         final boolean isFirst = scope.day() == RiskScope.NO_DAY;
         final long dayStart =
                 today == scope.day() ? updateDayStart(scope, lowerProfit) : startDay(scope, lowerProfit, profit);

@@ -3,15 +3,15 @@ package io.lockstep.statemachine.engine.hedge;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 
-/** The quantity of a leg's orders that has been unresolved since one scope's day started. */
-final class PendingDayStart {
+/** The quantity of a leg's orders that has been unresolved since one review of a scope, such as the day's first. */
+final class PendingOrders {
     /** Negative for sells. */
     private long openUnits;
 
-    /** A later order, such as a replacement, belongs to the new day. */
+    /** A later order, such as a replacement, cannot have filled before that review. */
     private long lastOrderId;
 
-    /** The other leg's price when the day started. */
+    /** The other leg's price at that review. */
     private long partnerTicks;
 
     void set(long newOpenUnits, long newLastOrderId, long newPartnerTicks) {
@@ -37,8 +37,13 @@ final class PendingDayStart {
     /** Drops the quantity that has ended without a fill. */
     void resolve(HedgeLeg leg) {
         if (openUnits != 0) {
-            limitTo(leg.liveUnits(side(), lastOrderId));
+            limitTo(liveUnits(leg));
         }
+    }
+
+    /** Exceeds {@link #openUnits} if the orders were larger than the imbalance, or if one has been retried. */
+    long liveUnits(HedgeLeg leg) {
+        return leg.liveUnits(side(), lastOrderId);
     }
 
     private Side side() {
