@@ -49,6 +49,10 @@ final class Positions {
 
     private final Set<Long> shardCloses = new HashSet<>();
     private boolean isShardCloseDue;
+
+    /** What cancelled entries have added to the net position since {@code close --shard}, which closes that too. */
+    private long lateLots;
+
     private long walletLots;
 
     Positions(Setup setup) {
@@ -243,12 +247,16 @@ final class Positions {
             fillEntry(entry, lots);
         } else if (order.id == VenueOrder.OUTSIDE || isShardClose(order) || plainOrders.containsKey(order.id)) {
             fillShared(order, lots, Rules.listedLots(listed, true));
+        } else if (continuesShardClose(order, lots)) {
+            lateLots -= lots;
+            fillShared(order, lots, Rules.listedLots(listed, true));
         } else {
             fillExit(order, lots, Rules.listedLots(listed, false));
         }
         if (extendsClose) {
             operator.exits.add(Exit.close(order.sign, Math.min(lots, operator.held(order.sign))));
         }
+        lateLots += isShardCloseDue && strategy.lots() != 0 && endedEntries.contains(order.id) ? lots : 0;
         walletLots += order.sign * lots;
         if (setup.isSpot() && unownedLots() == 0 && operator.lots() <= 0) {
             operator.exits.removeIf(exit -> exit.excessLots > 0);
@@ -268,6 +276,14 @@ final class Positions {
                 && orderOwners.get(order.id) == strategy
                 && strategy.held(-order.sign) > 0
                 && order.sign * netLots() > 0;
+    }
+
+    /** Rule 2: the first close has taken the operator's late fill before the strategy's position, so the second close takes that rest. */
+    private boolean continuesShardClose(VenueOrder order, long lots) {
+        return lots <= lateLots
+                && orderOwners.get(order.id) == operator
+                && operator.held(-order.sign) < lots
+                && !operator.has(exit -> exit.orderIds.contains(order.id));
     }
 
     private @Nullable Entry entry(long orderId) {

@@ -53,6 +53,18 @@ class ExplorationTest {
                 .isThrownBy(performed(Levels.NEWEST, "BRACKET TOUCH_ENTRY DELAY CLOSE_SHARD KILL")::finish);
     }
 
+    @Test
+    void shouldCloseEveryOwnerAfterALateFill() {
+        assertThatNoException()
+                .isThrownBy(performed(Levels.NEWEST, "BRACKET STRATEGY_LONG TOUCH_ENTRY DELAY CLOSE_SHARD")::finish);
+    }
+
+    @Test
+    void shouldNotCloseALaterEntryInPlaceOfALateFill() {
+        assertThatNoException()
+                .isThrownBy(performed(Levels.NEWEST, "BRACKET TOUCH_ENTRY DELAY CLOSE_SHARD STRATEGY_LONG")::finish);
+    }
+
     private static Trial performed(int level, String actions) {
         final Trial trial = new Trial(Setup.PERPETUAL_TICK, level);
         assertThat(Stream.of(actions.split(" ")).map(Action::valueOf)).allMatch(trial::perform);

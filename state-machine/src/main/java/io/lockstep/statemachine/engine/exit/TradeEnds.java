@@ -285,7 +285,9 @@ final class TradeEnds {
     void onFill(SyntheticOrder order, long lots) {
         if (lots > 0 && order.reason() == RejectReason.TRADE_ENDED) {
             // A close of the whole shard would take this fill first, and leave as much of another owner's position.
+            // Without such a position, a larger close could only take another owner's later entry.
             if (!(order.shard().owners().completeExits()
+                    && Holdings.holders(order.shard()) > 1
                     && extendShardClose(order.shard(), order.side().opposite(), lots))) {
                 closeLateFill(order, lots);
             }
