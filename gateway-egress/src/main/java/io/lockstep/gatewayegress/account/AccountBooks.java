@@ -10,6 +10,7 @@ import io.lockstep.gatewayegress.venue.VenueBooking;
 import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.gatewayegress.venue.VenueTransfer;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -23,7 +24,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What the venue books on the account: trades, funding and whatever else, read into the log. */
-final class AccountBooks implements HoldingsCheck.Books {
+final class AccountBooks implements HoldingsCheck.Books, OutsideSales.Books {
     private static final VenueAnswer<Map<Integer, List<VenueTrade>>> NO_LIST =
             new VenueAnswer.Unknown<>("each shard is read separately");
 
@@ -34,7 +35,8 @@ final class AccountBooks implements HoldingsCheck.Books {
     private final EndedBackstops ended;
     private final Bookings booked;
     private final OutsideTrades outsideTrades = new OutsideTrades();
-    private final StreamedSales sales = new StreamedSales(this::reportDeposits, this::onTrade);
+    private final LedgerWallets ledger;
+    private final OutsideSales sales;
     private @Nullable MissedTransfers missed;
     private @Nullable HistoryMark mark;
     private int leases;
@@ -46,13 +48,16 @@ final class AccountBooks implements HoldingsCheck.Books {
             Collection<VenueShard> shards,
             TradeReader trades,
             EndedBackstops ended,
-            Bookings booked) {
+            Bookings booked,
+            LedgerWallets ledger) {
+        this.ledger = ledger;
+        sales = new OutsideSales(this, ledger, this::report);
         this.booked = booked;
         this.ended = ended;
         this.shards = shards;
         this.trades = trades;
         this.session = session;
-        bookings = new BookingReader(this::query, booked::book);
+        bookings = new BookingReader(this::query, this::book);
         trades.setDeposits(this::reportDeposits);
     }
 
@@ -61,25 +66,46 @@ final class AccountBooks implements HoldingsCheck.Books {
         return mark != null && shard.isSpot() && trade.side() == Side.SELL;
     }
 
-    /** Takes a streamed fill that must follow the deposits before it. Returns false for any other fill. */
-    boolean holdsBack(long nowNs, AttemptId id, VenueShard shard, VenueTrade trade) {
-        if (id.orderId() != 0 || !mayTakeCoins(shard, trade)) {
-            return false;
+    @Override
+    public boolean isExplained(VenueShard shard, VenueTrade sale) {
+        if (mark == null || sale.venueTimeNs() < mark.comparedNs() || sale.tradeId() == shard.lastTradeId()) {
+            return true;
         }
-        missed().ifPresent(MissedTransfers::endPause); // the next read may be a takeover's
-        sales.add(nowNs, id, shard, trade);
-        return true;
+        // In a recovery, stops wait for the comparison with the ledger, so one query must do.
+        return bookings.hasDepositsUntil(sale.venueTimeNs(), isRecovering())
+                && (isRecovering() || missed().filter(MissedTransfers::hasGap).isEmpty());
     }
 
-    StreamedSales sales() {
+    @Override
+    public void readDeposits(long nowNs, boolean hadSurplus, Runnable then) {
+        missed().filter(_ -> hadSurplus).ifPresent(each -> each.onEventsLost(0, nowNs));
+        bookings.read(nowNs, then, then);
+    }
+
+    @Override
+    public void readWallets(long nowNs, Consumer<VenueAnswer<Holdings>> then) {
+        Holdings.query(nowNs, session, unreadable(), then);
+    }
+
+    LedgerWallets ledger() {
+        return ledger;
+    }
+
+    OutsideSales sales() {
         return sales;
     }
 
+    @Override
+    public boolean hasWaitingSales() {
+        return !sales.isEmpty();
+    }
+
+    /** Lets a read report most sales in their place among the other fills. */
     private boolean reportDeposits(long nowNs, VenueShard shard, VenueTrade trade, Runnable retry) {
         if (!mayTakeCoins(shard, trade)) {
             return true;
         }
-        missed().ifPresent(MissedTransfers::endPause);
+        missed().filter(_ -> sales.isEmpty()).ifPresent(MissedTransfers::endPause);
         return bookings.handOnOldest(
                 nowNs, each -> each.venueTimeNs() <= trade.venueTimeNs() && !withdrawsCoins(each), retry);
     }
@@ -208,12 +234,34 @@ final class AccountBooks implements HoldingsCheck.Books {
     }
 
     void onTrade(AttemptId id, VenueTrade trade) {
+        final boolean wasEmpty = sales.isEmpty();
+        shards.stream()
+                .filter(shard -> shard.shardId() == id.shardId() && shard.isSpot())
+                .findFirst()
+                .ifPresentOrElse(shard -> sales.onFill(id, shard, trade), () -> report(id, trade));
+        if (wasEmpty && !sales.isEmpty()) {
+            missed().ifPresent(MissedTransfers::endPause); // the next read may be a takeover's
+        }
+    }
+
+    private void book(VenueBooking booking) {
+        booked.book(booking);
+        // A new lease reports earlier deposits again, whose coins may be sold.
+        if (booking.amountUnits() < 0
+                || (mark != null
+                        && mark.transfers().stream()
+                                .noneMatch(each -> each.transactionId() == booking.transactionId()))) {
+            sales.addDeposited(booking.asset(), BigInteger.valueOf(booking.amountUnits()));
+        }
+    }
+
+    private void report(AttemptId id, VenueTrade trade) {
         booked.trade(id, trade);
         ended.onTrade(id, trade);
     }
 
     void onStreamed(VenueTransfer transfer, boolean hasLease) {
-        booked.book(transfer);
+        book(transfer);
         if (hasLease && missed != null) {
             missed.onStreamed(transfer);
         }
@@ -223,20 +271,26 @@ final class AccountBooks implements HoldingsCheck.Books {
         bookings.onBooked(nowNs);
     }
 
-    /** All but trades. */
+    /** All but trades, in a takeover. Its holdings then decide about waiting sales, so that no stop is sent for sold coins. */
     void readBookings(long nowNs, Runnable then, Runnable failed) {
-        final Runnable reportSales = () -> {
-            sales.reportUntil(nowNs);
+        final Runnable queryLedger = sales.beginCheck(nowNs);
+        final Runnable onRead = () -> {
+            queryLedger.run();
             then.run();
         };
-        bookings.read(nowNs, reportSales, failed);
+        bookings.read(nowNs, onRead, failed);
+    }
+
+    void onReconciled(long nowNs, Holdings holdings) {
+        sales.onWallets(holdings);
+        setBaseline(nowNs, holdings);
     }
 
     @Override
     public void read(long nowNs, Runnable then, Runnable failed) {
         final List<VenueShard> all = List.copyOf(shards);
         final Consumer<VenueAnswer<Map<Integer, List<VenueTrade>>>> onList = answer -> {
-            Runnable next = () -> readBookings(nowNs, () -> (hasUnreadTrades() ? failed : then).run(), failed);
+            Runnable next = () -> bookings.read(nowNs, () -> (hasUnreadTrades() ? failed : then).run(), failed);
             for (final VenueShard shard : all) {
                 final Runnable after = next;
                 next = answer instanceof VenueAnswer.Ok<Map<Integer, List<VenueTrade>>>(var listed)
@@ -260,9 +314,10 @@ final class AccountBooks implements HoldingsCheck.Books {
     }
 
     /** The holdings at the end of a takeover, or settled ones that are reported. */
-    void setBaseline(long nowNs, Holdings holdings) {
+    private void setBaseline(long nowNs, Holdings holdings) {
         booked.spotWallets().setBaseline(holdings);
         baselineNs = nowNs;
+        sales.forgetDeposited();
     }
 
     /** A stream can lose a transfer without a disconnection. So the history is read once before a wallet's change counts as a difference. */

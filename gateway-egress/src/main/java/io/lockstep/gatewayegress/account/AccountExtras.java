@@ -2,6 +2,7 @@ package io.lockstep.gatewayegress.account;
 
 import io.lockstep.codecs.log.LeaseRenewEncoder;
 import io.lockstep.codecs.log.LeaseRequestEncoder;
+import io.lockstep.codecs.outbox.BalanceInfoDecoder;
 import io.lockstep.codecs.outbox.LeaseBookmarkDecoder;
 import io.lockstep.codecs.outbox.LeaseLeverageDecoder;
 import io.lockstep.codecs.outbox.MarginMode;
@@ -120,6 +121,9 @@ final class AccountExtras implements LeaseExtras {
     @Override
     public boolean onMessage(long nowNs, MessageHeaderDecoder header, DirectBuffer buffer, int offset) {
         uncovered.onMessage(header, buffer, offset);
+        if (header.templateId() == BalanceInfoDecoder.TEMPLATE_ID) {
+            books.ledger().onBalance(new BalanceInfoDecoder().wrapAndApplyHeader(buffer, offset, header));
+        }
         if (header.templateId() == LeaseBookmarkDecoder.TEMPLATE_ID) {
             final var message = new LeaseBookmarkDecoder().wrapAndApplyHeader(buffer, offset, header);
             if (message.accountId() == accountId) {

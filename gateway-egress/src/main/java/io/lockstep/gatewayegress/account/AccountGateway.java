@@ -113,7 +113,8 @@ public final class AccountGateway implements OutboxListener, VenueSession.Listen
         killSwitch = new KillSwitch(gate.killFiles(), session, shards, orders, id -> orders().doubt(id), this::send);
         deadMan = new DeadManSwitch(session, shards, settings.countdownNs());
         final EndedBackstops ended = new EndedBackstops(settings.cell(), session, reports);
-        books = new AccountBooks(session, shards.values(), tradeReader, ended, bookings);
+        final var ledger = new LedgerWallets(accountId, reports);
+        books = new AccountBooks(session, shards.values(), tradeReader, ended, bookings, ledger);
         final var unmanaged = new UnmanagedOrders(orders, sender, ended, settings.isHaltedByForeignOrders());
         openOrders = new OpenOrders(
                 session, shards.values(), tradeReader, orders, doubts, settings.openOrdersEveryNs(), unmanaged);
@@ -381,7 +382,7 @@ public final class AccountGateway implements OutboxListener, VenueSession.Listen
         if (shard.isSpot() && !tradeReader.wasRead(shard) && id.orderId() != 0 && !orders.isWorked(id)) {
             // After a restore, a sale that is booked before its purchase would take another owner's coins.
             tradeReader.afterFirstRead(shard, () -> report(id, trade));
-        } else if (!books.holdsBack(nowNs, id, shard, trade)) {
+        } else {
             report(id, trade);
         }
     }
@@ -437,7 +438,7 @@ public final class AccountGateway implements OutboxListener, VenueSession.Listen
         if (lostOrders.isUnreported()) {
             return;
         }
-        final boolean isAllBooked = areBookingsRead && books.sales().isEmpty();
+        final boolean isAllBooked = areBookingsRead && !books.hasWaitingSales();
         if (isAllBooked && bookings.hasNeverTraded() && orders.isEmpty()) {
             bookings.holdings().onSettled(holdings, nowNs);
         }
@@ -445,7 +446,7 @@ public final class AccountGateway implements OutboxListener, VenueSession.Listen
         lostOrders.stopChecking();
         state = State.TRADING;
         takeover.stop();
-        books.setBaseline(nowNs, holdings);
+        books.onReconciled(nowNs, holdings);
         holdingsCheck.restart(nowNs);
         sender.onReconciled(nowNs);
         while (!held.isEmpty()) {

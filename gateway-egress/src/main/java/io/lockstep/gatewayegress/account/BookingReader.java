@@ -121,6 +121,12 @@ final class BookingReader {
         return false;
     }
 
+    /** @param isOneQueryEnough even if it has failed. Otherwise the time for a late listing must have passed */
+    boolean hasDepositsUntil(long timeNs, boolean isOneQueryEnough) {
+        return timeNs < (isOneQueryEnough ? lastReadNs : fromNs)
+                && unreported.stream().noneMatch(each -> each.venueTimeNs() <= timeNs && each.amountUnits() > 0);
+    }
+
     private void query(long nowNs, Runnable then, Runnable failed) {
         if (isAsking) {
             failed.run();

@@ -24,6 +24,9 @@ final class HoldingsCheck {
         /** Whether settled holdings must wait for another read. */
         boolean mayLackTransfers(long nowNs, Holdings settled);
 
+        /** Whether the holdings may contain a sale that is not in the log yet. */
+        boolean hasWaitingSales();
+
         int shardCount();
     }
 
@@ -59,6 +62,9 @@ final class HoldingsCheck {
     private long startedNs;
     private long bookedBefore;
     private boolean isReading;
+
+    /** Other fills overtake a waiting sale, so the ledger may never equal holdings of that time. */
+    private boolean hasSaleWaited;
 
     /** The count of bookings that are certainly in the next holdings, and in the current ones. */
     private long certainInNext;
@@ -113,6 +119,7 @@ final class HoldingsCheck {
 
     /** To be called while orders are sent: everything that was open is known. */
     void poll(long nowNs) {
+        hasSaleWaited |= books.hasWaitingSales();
         if (session.isHeldUp()) {
             return;
         }
@@ -141,6 +148,7 @@ final class HoldingsCheck {
         before = null;
         isReading = false;
         startedNs = nowNs;
+        hasSaleWaited = false;
         bookedBefore = booked.getAsLong();
         certain = certainInNext;
         ask(nowNs, round, this::look);
@@ -149,7 +157,7 @@ final class HoldingsCheck {
     private void look(Holdings holdings) {
         final boolean isUnchanged =
                 compared != null && compared.isSame(holdings) && booked.getAsLong() == bookedWhenCompared;
-        if (isUnchanged) {
+        if (isUnchanged && mayCompare()) {
             sink.onSettled(holdings, startedNs);
         } else {
             before = holdings;
@@ -174,8 +182,12 @@ final class HoldingsCheck {
         });
     }
 
+    private boolean mayCompare() {
+        return !hasSaleWaited && !books.hasWaitingSales();
+    }
+
     private void settle(long nowNs, Holdings holdings) {
-        if (!books.mayLackTransfers(nowNs, holdings)) {
+        if (mayCompare() && !books.mayLackTransfers(nowNs, holdings)) {
             compared = holdings;
             bookedWhenCompared = bookedBefore;
             sink.onSettled(holdings, nowNs);
@@ -183,7 +195,7 @@ final class HoldingsCheck {
     }
 
     private void sample(Holdings holdings) {
-        if (session.reportsAllFills()) {
+        if (mayCompare() && session.reportsAllFills()) {
             sink.onSample(holdings, booked.getAsLong() - certain, startedNs);
         }
     }

@@ -10,6 +10,7 @@ import io.lockstep.codecs.log.FillIdsReportEncoder;
 import io.lockstep.codecs.log.FundingReportEncoder;
 import io.lockstep.codecs.log.GateClosedEncoder;
 import io.lockstep.codecs.log.HoldingsSampledEncoder;
+import io.lockstep.codecs.log.LedgerQueryEncoder;
 import io.lockstep.codecs.log.LeverageReportEncoder;
 import io.lockstep.codecs.log.Liquidity;
 import io.lockstep.codecs.log.MarginMode;
@@ -59,6 +60,7 @@ final class ReportWriter {
     private long epoch;
     private long executions;
     private long comparedNs;
+    private long ledgerQuerySequence;
     private Runnable onFirstComparison = () -> {};
 
     ReportWriter(int accountId, LogWriter writer) {
@@ -241,6 +243,19 @@ final class ReportWriter {
 
     void queryPositions() {
         add(_ -> writer.commit(writer.begin(new PositionsQueryEncoder())));
+    }
+
+    void queryLedger() {
+        ledgerQuerySequence = Long.MAX_VALUE;
+        add(_ -> {
+            writer.commit(writer.begin(new LedgerQueryEncoder()));
+            ledgerQuerySequence = writer.lastSequence();
+        });
+    }
+
+    /** Whether the latest query's response has arrived, or never will because the query was rejected or the response was lost. */
+    boolean isLedgerQueryDone() {
+        return writer.acknowledged() >= ledgerQuerySequence;
     }
 
     /** Nothing is sent any more. */

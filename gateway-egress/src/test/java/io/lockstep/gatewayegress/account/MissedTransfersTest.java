@@ -4,12 +4,16 @@ import static io.lockstep.gatewayegress.account.PaperRig.COIN_LOTS;
 import static io.lockstep.gatewayegress.account.PaperRig.SECOND_NS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.codecs.log.Side;
+import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.codecs.outbox.Venue;
+import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.faults.Fault;
 import io.lockstep.venue.faults.FaultPlan;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class MissedTransfersTest {
     @TempDir
@@ -106,7 +111,11 @@ final class MissedTransfersTest {
     }
 
     private static void depositCoins(PaperRig rig) {
-        rig.venue.accounts().transfers().transfer(PaperRig.KEY, Market.SPOT, "XAA", BigDecimal.TEN, true);
+        depositCoins(rig, BigDecimal.TEN);
+    }
+
+    private static void depositCoins(PaperRig rig, BigDecimal coins) {
+        rig.venue.accounts().transfers().transfer(PaperRig.KEY, Market.SPOT, "XAA", coins, true);
     }
 
     private static List<String> bookings(PaperRig rig) {
@@ -156,6 +165,227 @@ final class MissedTransfersTest {
             rig.run(30);
 
             assertThat(bookings(rig)).containsExactly("TRANSFER", "FILL 0");
+        }
+    }
+
+    /** The venue neither streams this deposit, nor lists it during these seconds. */
+    private static void depositLate(PaperRig rig, int seconds) {
+        depositLate(rig, seconds, BigDecimal.TEN);
+    }
+
+    private static void depositLate(PaperRig rig, int seconds, BigDecimal coins) {
+        rig.faults.rate(Fault.EVENT_DROPPED, FaultPlan.ALWAYS_PPM);
+        hideBookings(rig, rig.nowNs + seconds * SECOND_NS);
+        depositCoins(rig, coins);
+        rig.run(1);
+        rig.faults.rate(Fault.EVENT_DROPPED, 0);
+    }
+
+    private static void hideBookings(PaperRig rig, long untilNs) {
+        rig.wire.tamper = (target, body) -> {
+            if (rig.nowNs >= untilNs) {
+                return body;
+            } else if (target.contains("bills")) {
+                return "{\"code\":\"0\",\"msg\":\"\",\"data\":[]}";
+            } else if (target.contains("transaction-log")) {
+                return "{\"retCode\":0,\"retMsg\":\"OK\",\"result\":{\"list\":[],\"nextPageCursor\":\"\"}}";
+            }
+            return target.contains("hisrec") ? "[]" : body;
+        };
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NONE", "COMPARISON", "LOST_FILL", "RECONNECTION", "RESTART_FIRST", "DOWNTIME", "RESTART_WHILE_WAITING"
+    })
+    void shouldHoldASaleUntilItsDepositIsListed(String event) throws Exception {
+        for (final Venue market : List.of(Venue.BINANCE_SPOT, Venue.OKX_SPOT, Venue.BYBIT_SPOT)) {
+            try (PaperRig rig = new PaperRig(Files.createDirectory(directory.resolve(market.name())), market, 1)) {
+                openPosition(rig);
+                rig.run(150);
+                final long listedNs = rig.nowNs + 110 * SECOND_NS;
+                depositLate(rig, 110);
+                if (event.equals("DOWNTIME") || event.equals("RESTART_FIRST")) {
+                    rig.restart();
+                    hideBookings(rig, listedNs);
+                }
+                switch (event) {
+                    case "COMPARISON" -> rig.run(40);
+                    case "LOST_FILL" -> rig.faults.rate(Fault.EVENT_DROPPED, FaultPlan.ALWAYS_PPM);
+                    case "RECONNECTION" -> rig.disconnect();
+                    case "RESTART_FIRST" -> rig.lease();
+                    default -> {}
+                }
+                rig.tradeOutside(0, "SELL");
+                rig.reports.clear();
+                rig.run(5);
+                rig.faults.rate(Fault.EVENT_DROPPED, 0);
+                if (event.equals("RESTART_WHILE_WAITING")) {
+                    rig.restart();
+                    hideBookings(rig, listedNs);
+                }
+                if (!rig.gateway.hasLease()) {
+                    rig.lease();
+                }
+                rig.await(5, rig.gateway::isTrading);
+                rig.reports.remove("FILL 1"); // a new lease reports it again
+                rig.place(0, COIN_LOTS, 0);
+                rig.await(1, () -> rig.reports.contains("FILL 2"));
+                rig.await(130, () -> rig.reports.contains("FILL 0"));
+
+                assertThat(bookings(rig)).as("%s", market).containsExactly("FILL 2", "TRANSFER", "FILL 0");
+                assertThat(rig.nowNs - listedNs).isLessThan(21 * SECOND_NS);
+                assertThat(rig.reports).as("%s", market).noneMatch(each -> each.startsWith("XAA"));
+                assertThat(rig.wire.requests)
+                        .filteredOn(each -> each.contains("hisrec"))
+                        .hasSizeLessThan(15);
+                rig.await(30, () -> rig.reports.contains("XAA 1199700000"));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OKX_SPOT, bills", "BYBIT_SPOT, transaction-log"})
+    void shouldHoldASaleWhileTheQueryOfItsDepositFails(Venue market, String path) throws Exception {
+        try (PaperRig rig = new PaperRig(directory, market, 1)) {
+            openPosition(rig);
+            rig.run(150);
+            rig.wire.rejections.put(path, 50001);
+            depositCoins(rig);
+            rig.tradeOutside(0, "SELL");
+            rig.run(60);
+            rig.wire.rejections.clear();
+            rig.await(6, () -> rig.reports.contains("FILL 0"));
+
+            assertThat(bookings(rig)).containsExactly("TRANSFER", "FILL 0");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "BINANCE_SPOT, 0",
+        "BINANCE_SPOT, 150",
+        "OKX_SPOT, 0",
+        "OKX_SPOT, 150",
+        "BYBIT_SPOT, 0",
+        "BYBIT_SPOT, 150"
+    })
+    void shouldReportASaleOfAPositionsCoinsAtOnce(Venue market, int secondsAfterTakeover) throws Exception {
+        try (PaperRig rig = new PaperRig(directory, market, 1)) {
+            openPosition(rig);
+            rig.run(secondsAfterTakeover);
+            rig.tradeOutside(0, "SELL");
+
+            rig.await(1, () -> rig.reports.contains("FILL 0"));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"BINANCE_SPOT", "OKX_SPOT", "BYBIT_SPOT"})
+    void shouldReportASaleOfAPositionsCoinsBeforeTheTakeoverEnds(Venue market) throws Exception {
+        try (PaperRig rig = new PaperRig(directory, market, 1)) {
+            openPosition(rig);
+            rig.restart();
+            rig.tradeOutside(0, "SELL");
+            rig.run(1);
+            rig.lease(rig.shards, List.of());
+
+            assertThat(rig.reports).contains("FILL 0");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 150})
+    void shouldReportASaleOfLongUnownedCoinsAtOnce(int secondsAfterTakeover) throws Exception {
+        try (PaperRig rig = new PaperRig(directory, Venue.OKX_SPOT, 1)) {
+            depositCoins(rig);
+            openPosition(rig);
+            rig.run(secondsAfterTakeover);
+            rig.tradeOutside(0, "SELL");
+
+            rig.await(1, () -> rig.reports.contains("FILL 0"));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"BINANCE_SPOT", "OKX_SPOT", "BYBIT_SPOT"})
+    void shouldHoldASaleOfADepositAndSomeOfAPositionsCoins(Venue market) throws Exception {
+        try (PaperRig rig = new PaperRig(directory, market, 1)) {
+            openPosition(rig);
+            depositLate(rig, 60, new BigDecimal("0.5"));
+            rig.tradeOutside(0, "SELL");
+            rig.await(90, () -> rig.reports.contains("FILL 0"));
+
+            assertThat(bookings(rig)).containsExactly("TRANSFER", "FILL 0");
+        }
+    }
+
+    /** The surplus is dust, or tolerated, or recorded and less than the sale, or unknown below level 11. */
+    @ParameterizedTest
+    @CsvSource({"0.005, 0, 0, true", "10, 10, 0, true", "0.5, 0, 150, true", "10, 0, 0, false"})
+    void shouldReportASaleAtOnceDespiteASurplus(BigDecimal coins, long tolerance, int ageSeconds, boolean isLevel11)
+            throws Exception {
+        try (PaperRig rig = new PaperRig(directory, Venue.OKX_SPOT, 1)) {
+            openPosition(rig);
+            rig.toleranceUnits = tolerance * COIN_LOTS;
+            rig.answersLedgerQuery = isLevel11;
+            depositLate(rig, 1_000, coins);
+            rig.run(ageSeconds);
+            rig.tradeOutside(0, "SELL");
+
+            rig.await(1, () -> rig.reports.contains("FILL 0"));
+        }
+    }
+
+    @Test
+    void shouldNotTakeASaleThatANewLeaseReadsAgainForASurplus() throws Exception {
+        try (PaperRig rig = new PaperRig(directory, Venue.OKX_SPOT, 1)) {
+            openPosition(rig);
+            rig.tradeOutside(0, "SELL");
+            rig.run(1);
+            rig.place(0, COIN_LOTS, 0);
+            rig.run(1);
+            final long lastTradeId = List.copyOf(rig.bookedFills.keySet()).getLast();
+            rig.restart();
+            rig.tradeOutside(0, "SELL");
+            rig.run(1);
+            final var shard = new VenueShard(
+                    0, 0, Venue.OKX_SPOT, "XAA-USDT", -2, -8, PositionSide.NET, "XAA", "USDT", "USDT", lastTradeId);
+            rig.lease(List.of(shard), List.of());
+
+            assertThat(rig.bookedFills).hasSize(4);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"nothing, 120, 126", "bills, 144, 146", "balance, 9, 11"})
+    void shouldLimitTheWait(String failingPath, int minSeconds, int maxSeconds) throws Exception {
+        try (PaperRig rig = new PaperRig(directory, Venue.OKX_SPOT, 1)) {
+            openPosition(rig);
+            rig.run(150);
+            depositLate(rig, 1_000);
+            rig.wire.rejections.put(failingPath, 50001);
+            rig.tradeOutside(0, "SELL");
+            rig.run(minSeconds);
+            assertThat(bookings(rig)).isEmpty();
+
+            rig.await(maxSeconds - minSeconds, () -> rig.reports.contains("FILL 0"));
+        }
+    }
+
+    @Test
+    void shouldReportASaleWhileANewLeaseWouldStillFindIt() throws Exception {
+        try (PaperRig rig = new PaperRig(directory, Venue.OKX_SPOT, 1)) {
+            openPosition(rig);
+            depositLate(rig, 110);
+            rig.tradeOutside(0, "SELL");
+            rig.run(2);
+            for (int i = 0; i < 210; i++) {
+                rig.buyOutside(0);
+                final long nextNs = rig.nowNs + SECOND_NS / 5;
+                rig.await(1, () -> rig.nowNs >= nextNs);
+            }
+
+            assertThat(List.copyOf(rig.bookedFills.values()).get(201).side()).isEqualTo(Side.SELL);
         }
     }
 

@@ -12,8 +12,10 @@ import io.lockstep.codecs.log.GateClosedDecoder;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.LeaseRenewDecoder;
 import io.lockstep.codecs.log.LeaseRenewEncoder;
+import io.lockstep.codecs.log.LedgerQueryDecoder;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
 import io.lockstep.codecs.log.TransferReportDecoder;
+import io.lockstep.codecs.outbox.BalanceInfoEncoder;
 import io.lockstep.codecs.outbox.LeaseBookmarkEncoder;
 import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.codecs.outbox.PositionSide;
@@ -75,6 +77,7 @@ final class PaperRig implements AutoCloseable {
     static final long PRICE_TICKS = 1_000_00;
     static final long COIN_LOTS = 100_000_000;
     static final String KEY = "paper";
+    private static final String COIN = "XAA";
     private static final long STEP_NS = SECOND_NS / 100;
 
     final PaperVenue venue;
@@ -111,6 +114,17 @@ final class PaperRig implements AutoCloseable {
     long epoch;
     boolean keepsBookmark;
     boolean isTestnet;
+
+    /** False below behaviour level 11. */
+    boolean answersLedgerQuery = true;
+
+    long toleranceUnits;
+
+    /** The ledger's wallet of the first shard's coin. */
+    private long coinUnits;
+
+    private long differenceUnits;
+    private boolean isCoinOpened;
 
     @SuppressWarnings("NullAway.Init")
     AccountGateway gateway;
@@ -361,6 +375,12 @@ final class PaperRig implements AutoCloseable {
             reports.add(report.kind() + " " + report.orderId());
             if (report.kind() == ExecutionKind.FILL) {
                 fills.add(report.orderId() + ": " + report.quantityLots() + " at " + report.priceTicks());
+                if (report.shardId() == 0 && !bookedFills.containsKey(report.tradeId())) {
+                    coinUnits += report.side() == io.lockstep.codecs.log.Side.BUY
+                            ? report.quantityLots()
+                            : -report.quantityLots();
+                    coinUnits -= report.feeAsset().equals(COIN) ? report.feeUnits() : 0;
+                }
                 bookedFills.putIfAbsent(
                         report.tradeId(),
                         new Fill(
@@ -378,11 +398,18 @@ final class PaperRig implements AutoCloseable {
             funding.add(new FundingReportDecoder()
                     .wrapAndApplyHeader(buffer, offset, header)
                     .shardId());
+        } else if (header.templateId() == LedgerQueryDecoder.TEMPLATE_ID && answersLedgerQuery) {
+            sendLedger();
         } else if (header.templateId() == GateClosedDecoder.TEMPLATE_ID) {
             reports.add("GATE_CLOSED");
         } else if (header.templateId() == BalanceReportDecoder.TEMPLATE_ID) {
             final var report = new BalanceReportDecoder().wrapAndApplyHeader(buffer, offset, header);
             reports.add(report.asset() + " " + report.walletUnits());
+            if (report.asset().equals(COIN)) {
+                coinUnits = isCoinOpened ? coinUnits : report.walletUnits();
+                differenceUnits = report.walletUnits() - coinUnits;
+                isCoinOpened = true;
+            }
             comparedNs = report.venueTimeNs();
             sinceNs = sinceNs == 0 ? comparedNs : sinceNs;
         } else if (header.templateId() == LeaseRenewDecoder.TEMPLATE_ID) {
@@ -393,6 +420,9 @@ final class PaperRig implements AutoCloseable {
             renewal.obstructedShards().forEach(each -> obstructedShards.add(each.shardId()));
         } else if (header.templateId() == TransferReportDecoder.TEMPLATE_ID) {
             final var report = new TransferReportDecoder().wrapAndApplyHeader(buffer, offset, header);
+            if (report.asset().equals(COIN) && !transfers.containsKey(report.transactionId())) {
+                coinUnits += report.amountUnits();
+            }
             transfers.put(report.transactionId(), report.asset() + " " + report.amountUnits());
             reports.add("TRANSFER");
             booked.add(new VenueTransfer(
@@ -405,6 +435,18 @@ final class PaperRig implements AutoCloseable {
     public void close() throws IOException {
         gateway.close();
         journal.close();
+    }
+
+    private void sendLedger() {
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[256]);
+        new BalanceInfoEncoder()
+                .wrapAndApplyHeader(buffer, 0, new io.lockstep.codecs.outbox.MessageHeaderEncoder())
+                .amount(coinUnits)
+                .difference(differenceUnits)
+                .toleranceUnits(toleranceUnits)
+                .isCompared((short) (isCoinOpened ? 1 : 0))
+                .asset(COIN);
+        send(buffer);
     }
 
     private void sendBookmark() {
@@ -424,6 +466,10 @@ final class PaperRig implements AutoCloseable {
                 .amountUnits(each.amountUnits())
                 .venueTimeNs(each.venueTimeNs())
                 .asset(each.asset()));
+        send(buffer);
+    }
+
+    private void send(UnsafeBuffer buffer) {
         gateway.extras()
                 .onMessage(nowNs, new io.lockstep.codecs.outbox.MessageHeaderDecoder().wrap(buffer, 0), buffer, 0);
     }

@@ -377,8 +377,8 @@ public enum Behaviour {
             "A gateway that took over could book one of the rows that share an id twice, and miss another."),
     HOLDER_TRANSFERS(
             11,
-            "While a gateway holds an account's lease, a transfer that another gateway reports is rejected.",
-            "The former holder's late report of a transfer at Binance spot was booked twice, because the new holder had read it under another id."),
+            "Only an account's lease holder, if any, may report transfers. Gateways may query the ledger.",
+            "A former holder's late transfer at Binance spot was booked twice, under two ids. An outside sale could overtake its deposit."),
     WITHHELD_EXITS(
             11,
             "With several gateways, an exit waits until the lease holder renews, which it is asked to do at once. If it stays silent, a standby sends the exit with a new deadline. The grant of a lease includes the margin mode of each shard that has requested one.",

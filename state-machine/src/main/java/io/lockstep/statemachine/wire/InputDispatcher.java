@@ -3,6 +3,7 @@ package io.lockstep.statemachine.wire;
 import io.lockstep.codecs.log.CheckpointRequestDecoder;
 import io.lockstep.codecs.log.DiskReportDecoder;
 import io.lockstep.codecs.log.InstrumentQueryDecoder;
+import io.lockstep.codecs.log.LedgerQueryDecoder;
 import io.lockstep.codecs.log.LogLossReportDecoder;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
 import io.lockstep.codecs.log.OriginDecoder;
@@ -294,6 +295,9 @@ public final class InputDispatcher {
         }
         if (templateId == PositionsQueryDecoder.TEMPLATE_ID && role == Role.GATEWAY) {
             return !levels.has(Behaviour.COVERED_SHUTDOWN);
+        }
+        if (templateId == LedgerQueryDecoder.TEMPLATE_ID && role == Role.GATEWAY) {
+            return !levels.has(Behaviour.HOLDER_TRANSFERS);
         }
         if (isUnknownToAMember(templateId)) {
             return role != Role.OPERATOR;

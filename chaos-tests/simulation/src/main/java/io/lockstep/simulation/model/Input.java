@@ -231,5 +231,10 @@ public sealed interface Input {
 
     record SetTolerance(int account, String asset, long amount, String reason) implements Input {}
 
-    record QueryLedger() implements Input {}
+    record QueryLedger() implements Input {
+        @Override
+        public boolean isOf(Role role) {
+            return role == Role.OPERATOR || role == Role.GATEWAY;
+        }
+    }
 }
