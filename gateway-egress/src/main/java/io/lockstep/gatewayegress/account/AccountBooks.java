@@ -215,7 +215,7 @@ final class AccountBooks implements HoldingsCheck.Books, OutsideSales.Books {
     void onLease(long nowNs, long epoch) {
         mark = mark != null && mark.epoch() == epoch ? mark : null;
         leases++;
-        sales.onLease();
+        sales.onLease(nowNs);
         bookings.onLease(nowNs);
         if (missed != null) {
             missed.onLease(nowNs, mark);

@@ -46,6 +46,11 @@ final class LedgerWallets {
         return wallets.containsKey(coin);
     }
 
+    boolean isCoveredBy(String coin, BigInteger units) {
+        final Wallet wallet = wallets.get(coin);
+        return wallet != null && units.compareTo(wallet.units) >= 0;
+    }
+
     /**
      * Whether the venue has coins that the ledger lacks. A surplus that the engine has already recorded may be permanent, so it counts only
      * while the venue has all the ledger's coins, and every stop can therefore fill.

@@ -61,11 +61,6 @@ final class OutsideSales {
         private String coin() {
             return shard.baseAsset();
         }
-
-        /** A new lease reads fills again, and only the engine can recognise them. */
-        private boolean mayBeBooked() {
-            return trade.cursor() <= shard.lastTradeId();
-        }
     }
 
     private final Books books;
@@ -78,6 +73,7 @@ final class OutsideSales {
 
     private DistinctFills seen = new DistinctFills();
     private long nowNs;
+    private long leaseNs;
     private long checkNs;
     private boolean isChecking;
     private boolean isLedgerQueried;
@@ -128,7 +124,8 @@ final class OutsideSales {
     }
 
     /** A new lease reads all fills again. */
-    void onLease() {
+    void onLease(long timeNs) {
+        leaseNs = timeNs;
         waiting.clear();
         deposited.clear();
         seen = new DistinctFills();
@@ -195,16 +192,27 @@ final class OutsideSales {
         final Predicate<Sale> isChecked = sale -> sale.isInCheck && wallets.knows(sale.coin());
         for (final Sale sale : waiting) {
             if (isChecked.test(sale) && ledger.knows(sale.coin())) {
-                sale.hasSurplus = ledger.lacksDeposit(sale.coin(), wallets.walletUnits(sale.coin()), soldUnits(sale));
+                final BigInteger venueUnits = wallets.walletUnits(sale.coin());
+                final BigInteger soldUnits = unbookedUnits(sale.coin());
+                sale.hasSurplus = mayBeBooked(sale)
+                        ? ledger.isCoveredBy(sale.coin(), venueUnits.add(soldUnits))
+                        : ledger.lacksDeposit(sale.coin(), venueUnits, soldUnits);
             }
         }
         report(isChecked.and(sale -> !sale.hasSurplus));
     }
 
-    /** The waiting sales of the same coin. One that the ledger may have must not look like a surplus to a newer one. */
-    private BigInteger soldUnits(Sale sale) {
+    /**
+     * A new lease reads earlier fills again, and only the engine can recognise them. A sale that the ledger already has would look
+     * like a surplus, so an earlier sale waits only while none of the ledger's coins are missing.
+     */
+    private boolean mayBeBooked(Sale sale) {
+        return sale.trade.venueTimeNs() < leaseNs;
+    }
+
+    private BigInteger unbookedUnits(String coin) {
         return waiting.stream()
-                .filter(each -> each.coin().equals(sale.coin()) && (sale.mayBeBooked() || !each.mayBeBooked()))
+                .filter(each -> each.coin().equals(coin) && !mayBeBooked(each))
                 .map(each -> units(each.shard, each.trade))
                 .reduce(BigInteger.ZERO, BigInteger::add);
     }

@@ -5,9 +5,7 @@ import static io.lockstep.gatewayegress.account.PaperRig.SECOND_NS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.log.Side;
-import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.codecs.outbox.Venue;
-import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.faults.Fault;
 import io.lockstep.venue.faults.FaultPlan;
@@ -344,13 +342,10 @@ final class MissedTransfersTest {
             rig.run(1);
             rig.place(0, COIN_LOTS, 0);
             rig.run(1);
-            final long lastTradeId = List.copyOf(rig.bookedFills.keySet()).getLast();
             rig.restart();
             rig.tradeOutside(0, "SELL");
             rig.run(1);
-            final var shard = new VenueShard(
-                    0, 0, Venue.OKX_SPOT, "XAA-USDT", -2, -8, PositionSide.NET, "XAA", "USDT", "USDT", lastTradeId);
-            rig.lease(List.of(shard), List.of());
+            rig.lease();
 
             assertThat(rig.bookedFills).hasSize(4);
         }
