@@ -658,7 +658,7 @@
     </sbe:message>
 
     <sbe:message name="DayStartRow" id="182" description="Follows a scope whose hedged legs disagreed when its day started, from behaviour level 11.">
-        <field name="gapUnits" id="1" type="Units" description="How much dayStartUnits may still rise."/>
+        <field name="gapUnits" id="1" type="Units" description="How much dayStartUnits may still rise. Negative if the own prices of the legs gave the higher PnL."/>
         <field name="reviews" id="2" type="uint8" description="The remaining reviews in which it may rise."/>
     </sbe:message>
 </sbe:messageSchema>

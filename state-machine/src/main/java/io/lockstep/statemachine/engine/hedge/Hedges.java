@@ -104,7 +104,9 @@ public final class Hedges {
 
     private void link(HedgedPosition position) {
         if (levels.has(Behaviour.WHOLE_VALUATION)) {
-            position.basis().link();
+            final Shard first = position.first().shard();
+            final long midTicks = first.book().twiceMidTicks() / 2;
+            position.basis().link(CoinValues.parityTicks(position, first, midTicks));
             revision++;
         }
     }

@@ -31,6 +31,10 @@ public final class Basis {
     private long firstTicks;
 
     private long secondTicks;
+
+    /** While the basis rests on a lagging leg's old price: the second leg's price at parity with {@link #firstTicks}. Otherwise 0. */
+    private long parityTicks;
+
     private long sampledNs;
     private long sampledFirstTicks;
     private long sampledSecondTicks;
@@ -41,8 +45,13 @@ public final class Basis {
         this.second = second;
     }
 
-    /** From now on each leg can be valued by the other, starting at their current prices. */
-    public void link() {
+    /**
+     * From now on each leg can be valued by the other, starting at their current prices. For an open position, their
+     * difference may be a move that one leg has not reported, so limits also value the legs at parity until it reports.
+     *
+     * @param midParityTicks the second leg's price that equals the first leg's mid price; 0 if they cannot be compared
+     */
+    public void link(long midParityTicks) {
         if (!isLinked) {
             isLinked = true;
             first.book().makeLeg().add(this);
@@ -50,7 +59,13 @@ public final class Basis {
             invalidateSums();
             sample();
             if (!isKnown() && first.owners().includes(ownerId) && first.owners().units(ownerId) != 0) {
+                final boolean lags = !leg(first).isConnectedTo(leg(second))
+                        && leg(first).pricedNs() != leg(second).pricedNs();
                 begin();
+                if (lags && midParityTicks > 0) {
+                    final long midTicks = first.book().twiceMidTicks() / 2;
+                    parityTicks = Math.max(0, Money.multiplyDivide(firstTicks, midParityTicks, midTicks));
+                }
             }
             onPrice();
         }
@@ -94,10 +109,11 @@ public final class Basis {
     }
 
     /** The price of a leg that matches a price of its partner; 0 if it is out of range. */
-    long ticksOf(Book book, long partnerTicks) {
+    long ticksOf(Book book, long partnerTicks, boolean prefersParity) {
+        final long matchingTicks = prefersParity && parityTicks != 0 ? parityTicks : secondTicks;
         final long ticks = book == first.book()
-                ? Money.multiplyDivide(partnerTicks, firstTicks, secondTicks)
-                : Money.multiplyDivide(partnerTicks, secondTicks, firstTicks);
+                ? Money.multiplyDivide(partnerTicks, firstTicks, matchingTicks)
+                : Money.multiplyDivide(partnerTicks, matchingTicks, firstTicks);
         return Prices.isPrice(ticks) ? ticks : 0;
     }
 
@@ -112,14 +128,18 @@ public final class Basis {
                     || (oldestNs >= sampledNs && leg(first).isAsFreshAs(leg(second)))) {
                 begin();
             }
+        } else if (parityTicks != 0) {
+            if (oldestNs >= sampledNs && leg(first).isAsFreshAs(leg(second))) {
+                beginAt(leg(first).latestTicks(), leg(second).latestTicks());
+            }
         } else if (oldestNs - sampledNs >= SAMPLE_INTERVAL_NS && newestNs - oldestNs <= maxSkewNs(newestNs)) {
             final long firstLow = Math.min(sampledFirstTicks, leg(first).latestTicks());
             final long firstHigh = Math.max(sampledFirstTicks, leg(first).latestTicks());
             final long secondLow = Math.min(sampledSecondTicks, leg(second).latestTicks());
             final long secondHigh = Math.max(sampledSecondTicks, leg(second).latestTicks());
-            if (ticksOf(second.book(), firstHigh) < secondLow) {
+            if (ticksOf(second.book(), firstHigh, true) < secondLow) {
                 confirm(firstHigh, secondLow);
-            } else if (ticksOf(first.book(), secondHigh) < firstLow) {
+            } else if (ticksOf(first.book(), secondHigh, true) < firstLow) {
                 confirm(firstLow, secondHigh);
             }
             sample();
@@ -192,6 +212,7 @@ public final class Basis {
         if (newFirstTicks > 0 && newSecondTicks > 0) {
             firstTicks = newFirstTicks;
             secondTicks = newSecondTicks;
+            parityTicks = 0;
             invalidateSums();
         }
     }
@@ -211,6 +232,7 @@ public final class Basis {
         if (isLinked) {
             firstTicks = visitor.visit(firstTicks);
             secondTicks = visitor.visit(secondTicks);
+            parityTicks = visitor.visit(parityTicks);
             sampledNs = visitor.visit(sampledNs);
             sampledFirstTicks = visitor.visit(sampledFirstTicks);
             sampledSecondTicks = visitor.visit(sampledSecondTicks);

@@ -99,14 +99,14 @@ public final class LegPrice {
     public long ticks() {
         final LegPrice leader = leader();
         if (isSilent(pricedNs(), leader)) {
-            return ticksAt(leader);
+            return ticksAt(leader, false);
         }
         return book.markTicks() > 0 && quotedNs - book.markedNs() <= SILENT_AFTER_NS ? book.markTicks() : latestTicks();
     }
 
     /** The price that matches the leader's even if it is not silent, so that a move which only one leg has reported moves both. */
     public long ticksAtBasis() {
-        return ticksAt(leader());
+        return ticksAt(leader(), true);
     }
 
     /** Whether {@link #ticks} comes from a book whose price is not stale. */
@@ -156,18 +156,19 @@ public final class LegPrice {
                 : pricedNs() > other.pricedNs();
     }
 
-    private long ticksAt(LegPrice leader) {
-        final long ticks = convert(leader);
+    private long ticksAt(LegPrice leader, boolean prefersParity) {
+        final long ticks = convert(leader, prefersParity);
         return ticks == 0 ? latestTicks() : ticks;
     }
 
     /** The leader's price in this book's ticks; 0 if no path leads to the leader. */
-    private long convert(LegPrice leader) {
+    private long convert(LegPrice leader, boolean prefersParity) {
         long ticks = leader == this ? latestTicks() : 0;
         isOnPath = true;
         for (int i = 0; i < bases.length && ticks == 0; i++) {
             if (bases[i].isKnown() && !bases[i].partnerOf(book).isOnPath) {
-                ticks = bases[i].ticksOf(book, bases[i].partnerOf(book).convert(leader));
+                final long partnerTicks = bases[i].partnerOf(book).convert(leader, prefersParity);
+                ticks = bases[i].ticksOf(book, partnerTicks, prefersParity);
             }
         }
         isOnPath = false;

@@ -131,15 +131,16 @@ public final class LossReview {
         final long lowerProfit = Math.min(atOwnPrices, atBasis);
         if (!isLimited) {
             // If the remaining reviews waited for the next limit, a gain made hours later would raise the day's start.
-            scope.restoreProfit(scope.day(), updateDayStart(scope, lowerProfit), scope.peakUnits());
+            scope.restoreProfit(scope.day(), updateDayStart(scope, atOwnPrices, atBasis), scope.peakUnits());
             return;
         }
         final long today = clock.nowNs() / DAY_NS;
         final long certainProfit = Math.min(atOwnPrices, lowestIfFilled);
         final long confirmedPeak = unresolved.reviewPeak(scope, lowerProfit, lossIfFilled);
         final boolean isFirst = scope.day() == RiskScope.NO_DAY;
-        final long dayStart =
-                today == scope.day() ? updateDayStart(scope, lowerProfit) : startDay(scope, lowerProfit, profit);
+        final long dayStart = today == scope.day()
+                ? updateDayStart(scope, atOwnPrices, atBasis)
+                : startDay(scope, atOwnPrices, atBasis);
         final long peak = isFirst ? certainProfit : Math.max(Math.max(certainProfit, confirmedPeak), scope.peakUnits());
         scope.restoreProfit(today, dayStart, peak);
         if (limits.has(RiskLimit.BUDGET_LIFETIME_NS)) {
@@ -160,17 +161,23 @@ public final class LossReview {
     }
 
     /** A day starts from the lower value, so that a disagreement of hedged legs is no loss. */
-    private long startDay(RiskScope scope, long lowerProfit, long higherProfit) {
+    private long startDay(RiskScope scope, long atOwnPrices, long atBasis) {
         unresolved.onDayStart(scope);
-        scope.setDayStartGap(higherProfit - lowerProfit, DAY_START_REVIEWS);
-        return lowerProfit;
+        scope.setDayStartGap(atBasis - atOwnPrices, DAY_START_REVIEWS);
+        return Math.min(atOwnPrices, atBasis);
     }
 
-    /** The start follows a higher value that proves right, because the difference would hide a loss all day. */
-    private static long updateDayStart(RiskScope scope, long lowerProfit) {
-        final long highest = scope.dayStartUnits() + scope.dayStartGapUnits();
-        final long dayStart = Math.max(scope.dayStartUnits(), Math.min(lowerProfit, highest));
-        scope.setDayStartGap(highest - dayStart, scope.dayStartReviews() - 1);
+    /**
+     * The start follows a higher value that proves right, because the difference would hide a loss all day. Own prices
+     * prove right only when the basis follows them, so a gain after the legs have agreed again is a gain of the new day.
+     */
+    private static long updateDayStart(RiskScope scope, long atOwnPrices, long atBasis) {
+        final long gap = scope.dayStartGapUnits();
+        final long highest = scope.dayStartUnits() + Math.abs(gap);
+        final long dayStart = Math.clamp(Math.min(atOwnPrices, atBasis), scope.dayStartUnits(), highest);
+        final long rest = highest - dayStart;
+        scope.setDayStartGap(
+                gap < 0 ? -Math.min(rest, Math.abs(atOwnPrices - atBasis)) : rest, scope.dayStartReviews() - 1);
         return dayStart;
     }
 

@@ -144,7 +144,7 @@ public final class RiskScope {
         peakUnits = newPeakUnits;
     }
 
-    /** How much {@link #dayStartUnits} may still rise, because hedged legs disagreed when the day started. */
+    /** How much {@link #dayStartUnits} may still rise, because hedged legs disagreed. Negative if their own prices gave the higher PnL. */
     public long dayStartGapUnits() {
         return dayStartGapUnits;
     }
@@ -156,7 +156,7 @@ public final class RiskScope {
 
     /** If either is 0, the day's start is final, and a snapshot stores neither. */
     public void setDayStartGap(long units, int reviews) {
-        final boolean isFinal = units <= 0 || reviews <= 0;
+        final boolean isFinal = units == 0 || reviews <= 0;
         dayStartGapUnits = isFinal ? 0 : units;
         dayStartReviews = isFinal ? 0 : reviews;
     }
