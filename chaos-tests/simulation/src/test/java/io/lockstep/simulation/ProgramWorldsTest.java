@@ -73,6 +73,7 @@ final class ProgramWorldsTest {
                 350_897, // a target that shrinks while it waits
                 352_003, // a recovery while a hedge was in doubt raised the day's start
                 356_247, // late funding of a short position that closed before a level raise went to the long shard
+                360_014, // a sale that a new lease read again looked like an unlisted deposit
                 360_037, // a level raise took a leg's old quote for the basis, so the day started too high
                 360_129, // a gain after the legs agreed again raised the day's start
                 700_290 // a later withdrawal hid one from a gateway's outage
