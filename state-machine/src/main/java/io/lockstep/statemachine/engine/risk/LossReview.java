@@ -174,7 +174,7 @@ public final class LossReview {
     private static long updateDayStart(RiskScope scope, long atOwnPrices, long atBasis) {
         final long gap = scope.dayStartGapUnits();
         final long highest = scope.dayStartUnits() + Math.abs(gap);
-        final long dayStart = Math.clamp(Math.min(atOwnPrices, atBasis), scope.dayStartUnits(), highest);
+        final long dayStart = Math.max(scope.dayStartUnits(), Math.min(Math.min(atOwnPrices, atBasis), highest));
         final long rest = highest - dayStart;
         scope.setDayStartGap(
                 gap < 0 ? -Math.min(rest, Math.abs(atOwnPrices - atBasis)) : rest, scope.dayStartReviews() - 1);
