@@ -130,7 +130,9 @@ final class ModelReconciliation {
     private void agree(LedgerKey key, BigInteger difference) {
         world.differences.found(key, difference);
         failures.remove(key);
-        if (difference.abs().compareTo(allowance(key)) <= 0) {
+        final boolean mayBeCost =
+                difference.signum() != 0 && costUncertainty(key).signum() > 0;
+        if (!mayBeCost && difference.abs().compareTo(allowance(key)) <= 0) {
             world.differences.found(key, BigInteger.ZERO);
             if (difference.signum() != 0) {
                 world.ledger

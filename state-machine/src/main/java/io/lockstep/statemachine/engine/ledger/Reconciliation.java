@@ -200,7 +200,10 @@ public final class Reconciliation {
     /** Books a permitted difference as rounding if the allowance covers it. One within the tolerance remains. */
     void onAgreement(LedgerAccount held, long differenceUnits, boolean isExact) {
         final Comparison comparison = held.comparison();
-        final boolean isRounding = Math.abs(differenceUnits) <= comparison.allowanceUnits()
+        // A difference in average cost ends when its position closes. Booked as rounding, it would return with the other sign.
+        final boolean mayBeCost = roundingUnits(held, differenceUnits) > 0 && costUncertaintyUnits(held) > 0;
+        final boolean isRounding = !mayBeCost
+                && Math.abs(differenceUnits) <= comparison.allowanceUnits()
                 && (differenceUnits == 0 || bookkeeper.bookRounding(held.ownerId(), held.assetId(), differenceUnits));
         if (isRounding) {
             comparison.useAllowance(differenceUnits);
