@@ -76,6 +76,7 @@ final class ProgramWorldsTest {
                 360_014, // a sale that a new lease read again looked like an unlisted deposit
                 360_037, // a level raise took a leg's old quote for the basis, so the day started too high
                 360_129, // a gain after the legs agreed again raised the day's start
+                362_459, // a backstop's fill overtook an entry's, and the difference in cost was booked as rounding
                 700_290 // a later withdrawal hid one from a gateway's outage
             })
     void shouldPassAWorldThatOnceFailed(long seed) {

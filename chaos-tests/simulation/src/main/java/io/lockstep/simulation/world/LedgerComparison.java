@@ -76,7 +76,7 @@ public final class LedgerComparison {
                             atVenue - roundingUnits(account, market),
                             wallet
                                     + rounding
-                                    + (market != Market.SPOT && hasOutsideOrder(account, market)
+                                    + (market != Market.SPOT && (hasOutsideOrder(account, market) || hasLateFill(id))
                                             ? costDifferenceUnits(id, market)
                                             : 0));
                 }
@@ -90,7 +90,17 @@ public final class LedgerComparison {
                 .anyMatch(order -> ClientOrderId.find(order.clientOrderId()) == null);
     }
 
-    /** An outside trade that is reported after a later close moves PnL between the wallet and the open position's cost, but not their sum. */
+    /** Whether an open position has a fill that was booked out of order. */
+    private boolean hasLateFill(int accountId) {
+        return world.markets().ofAccount(accountId).stream()
+                .map(each -> engine.shards().get(each.id()))
+                .filter(shard -> shard.position().units() != 0)
+                .map(shard -> engine.ledger()
+                        .find(LedgerKind.CONTRACTS, shard.shardId(), shard.instrument().quantityAssetId()))
+                .anyMatch(contracts -> contracts != null && contracts.comparison().toleranceUnits() > 0);
+    }
+
+    /** A trade that is reported after a later close moves PnL between the wallet and the open position's cost, but not their sum. */
     private long costDifferenceUnits(int accountId, Market market) {
         return account(accountId).holdings(market).stream()
                         .flatMap(holding -> holding.positions().stream())
