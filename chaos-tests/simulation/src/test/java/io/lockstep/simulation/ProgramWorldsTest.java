@@ -77,6 +77,7 @@ final class ProgramWorldsTest {
                 360_037, // a level raise took a leg's old quote for the basis, so the day started too high
                 360_129, // a gain after the legs agreed again raised the day's start
                 362_459, // a backstop's fill overtook an entry's, and the difference in cost was booked as rounding
+                363_179, // a hedge that waited for a backstop's cancellation hid a peak
                 700_290 // a later withdrawal hid one from a gateway's outage
             })
     void shouldPassAWorldThatOnceFailed(long seed) {

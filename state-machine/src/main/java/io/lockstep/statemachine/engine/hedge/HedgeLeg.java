@@ -128,8 +128,12 @@ public final class HedgeLeg {
         return unitsOf(lots);
     }
 
+    /** An attempt that waits for a backstop's cancellation has not been sent, so it cannot have filled. */
     static boolean isImmediate(SyntheticOrder order, Side side) {
-        return order.side() == side && order.terms().isImmediate() && !order.isBackstop();
+        return order.side() == side
+                && order.terms().isImmediate()
+                && !order.isBackstop()
+                && !order.attempt().isDeferred();
     }
 
     /** The highest id of its open orders; 0 if there are none. */

@@ -204,6 +204,14 @@ public final class Hedges {
         }
     }
 
+    /** A deferred attempt is unresolved only from now on. */
+    public void onReleased(SyntheticOrder order) {
+        final HedgedPosition position = order.shard().owners().hedge(order.ownerId());
+        if (position != null) {
+            HedgeOutcomes.trackUnresolved(position, order);
+        }
+    }
+
     public void onFill(SyntheticOrder order, long priceTicks, long lots) {
         final HedgedPosition position = count == 0 ? null : touch(order.ownerId(), order.shard());
         if (position != null) {

@@ -43,6 +43,7 @@ public final class DeferredAttempts {
                 isWaiting = true;
             } else {
                 order.attempt.placeEntry = outbox.place(order, shard.limit(RiskLimit.PLACE_WITHIN_NS));
+                executions.onReleased(order);
             }
         }
         if (!isWaiting || state.deferredSinceNs == 0) {

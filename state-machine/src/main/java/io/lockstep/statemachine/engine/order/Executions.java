@@ -274,6 +274,10 @@ public final class Executions implements Leases.Listener {
         }
     }
 
+    void onReleased(SyntheticOrder order) {
+        listener.onReleased(order);
+    }
+
     /** Ends an attempt that no gateway has seen. */
     void withdraw(SyntheticOrder order, NotSentCause cause) {
         order.attempt.venueCode = cause.code();

@@ -229,6 +229,11 @@ public final class StrategyRuntime implements OrderListener {
     }
 
     @Override
+    public void onReleased(SyntheticOrder order) {
+        hedges.onReleased(order);
+    }
+
+    @Override
     public void onOrder(SyntheticOrder order) {
         order.shard().lostStops().onOrder(order);
         hedges.onOrder(order);
