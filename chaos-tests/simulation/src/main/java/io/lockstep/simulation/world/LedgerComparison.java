@@ -96,8 +96,12 @@ public final class LedgerComparison {
                 .map(each -> engine.shards().get(each.id()))
                 .filter(shard -> shard.position().units() != 0)
                 .map(shard -> engine.ledger()
-                        .find(LedgerKind.CONTRACTS, shard.shardId(), shard.instrument().quantityAssetId()))
-                .anyMatch(contracts -> contracts != null && contracts.comparison().toleranceUnits() > 0);
+                        .find(
+                                LedgerKind.CONTRACTS,
+                                shard.shardId(),
+                                shard.instrument().quantityAssetId()))
+                .anyMatch(
+                        contracts -> contracts != null && contracts.comparison().toleranceUnits() > 0);
     }
 
     /** A trade that is reported after a later close moves PnL between the wallet and the open position's cost, but not their sum. */

@@ -200,7 +200,8 @@ public final class Reconciliation {
     /** Books a permitted difference as rounding if the allowance covers it. One within the tolerance remains. */
     void onAgreement(LedgerAccount held, long differenceUnits, boolean isExact) {
         final Comparison comparison = held.comparison();
-        // A difference in average cost ends when its position closes. Booked as rounding, it would return with the other sign.
+        // A difference in average cost ends when its position closes. Booked as rounding, it would return with the
+        // other sign.
         final boolean mayBeCost = roundingUnits(held, differenceUnits) > 0 && costUncertaintyUnits(held) > 0;
         final boolean isRounding = !mayBeCost
                 && Math.abs(differenceUnits) <= comparison.allowanceUnits()
