@@ -78,6 +78,7 @@ final class ProgramWorldsTest {
                 360_129, // a gain after the legs agreed again raised the day's start
                 362_459, // a backstop's fill overtook an entry's, and the difference in cost was booked as rounding
                 363_179, // a hedge that waited for a backstop's cancellation hid a peak
+                364_233, // after a restore, a close waited for the pause between two reads of the transfers
                 700_290 // a later withdrawal hid one from a gateway's outage
             })
     void shouldPassAWorldThatOnceFailed(long seed) {

@@ -183,7 +183,8 @@ final class AccountBooks implements HoldingsCheck.Books, OutsideSales.Books {
         ended.onMark(newMark);
     }
 
-    boolean isRecovering() {
+    @Override
+    public boolean isRecovering() {
         return mark != null && mark.isRecovering();
     }
 
@@ -288,6 +289,7 @@ final class AccountBooks implements HoldingsCheck.Books, OutsideSales.Books {
 
     @Override
     public void read(long nowNs, Runnable then, Runnable failed) {
+        missed().filter(_ -> isRecovering()).ifPresent(MissedTransfers::endPauseUnlessFailing);
         final List<VenueShard> all = List.copyOf(shards);
         final Consumer<VenueAnswer<Map<Integer, List<VenueTrade>>>> onList = answer -> {
             Runnable next = () -> bookings.read(nowNs, () -> (hasUnreadTrades() ? failed : then).run(), failed);

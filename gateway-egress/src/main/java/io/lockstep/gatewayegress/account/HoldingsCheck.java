@@ -27,6 +27,9 @@ final class HoldingsCheck {
         /** Whether the holdings may contain a sale that is not in the log yet. */
         boolean hasWaitingSales();
 
+        /** After a restore, exits wait for the comparison with the ledger. */
+        boolean isRecovering();
+
         int shardCount();
     }
 
@@ -187,10 +190,15 @@ final class HoldingsCheck {
     }
 
     private void settle(long nowNs, Holdings holdings) {
-        if (mayCompare() && !books.mayLackTransfers(nowNs, holdings)) {
+        if (!mayCompare()) {
+            return;
+        }
+        if (!books.mayLackTransfers(nowNs, holdings)) {
             compared = holdings;
             bookedWhenCompared = bookedBefore;
             sink.onSettled(holdings, nowNs);
+        } else if (books.isRecovering()) {
+            restart(nowNs);
         }
     }
 

@@ -93,6 +93,13 @@ final class MissedTransfers implements BookingReader.Source {
         nextReadNs = 0;
     }
 
+    /** The pause after a failure stays, so that the retries outlast a ban. */
+    void endPauseUnlessFailing() {
+        if (failures == 0) {
+            endPause();
+        }
+    }
+
     void onLeaseLost() {
         generation++;
         gapEndNs = 0;

@@ -469,6 +469,24 @@ final class MissedTransfersTest {
     }
 
     @Test
+    void shouldNotDelayTheComparisonOfARecoveryByThePauseBetweenReads() throws IOException {
+        try (PaperRig rig = new PaperRig(directory, Venue.BINANCE_SPOT, 1)) {
+            rig.keepsBookmark = true;
+            rig.lease();
+            rig.restore(rig.nowNs, rig.shards);
+            rig.reports.clear();
+            rig.faults.rate(Fault.EVENT_DROPPED, FaultPlan.ALWAYS_PPM);
+            transfer(rig, 5);
+            rig.faults.rate(Fault.EVENT_DROPPED, 0);
+            rig.run(8);
+            assertThat(rig.reports).contains("TRANSFER");
+
+            rig.run(10); // a round that books a transfer is not settled
+            assertThat(rig.reports).containsSubsequence("TRANSFER", "USDT 100000500000000");
+        }
+    }
+
+    @Test
     void shouldNotReadTheHistoryForChangesThatAreBooked() throws IOException {
         try (PaperRig rig = new PaperRig(directory, Venue.BINANCE_SPOT, 1)) {
             rig.keepsBookmark = true;
