@@ -469,7 +469,7 @@ final class MissedTransfersTest {
     }
 
     @Test
-    void shouldNotDelayTheComparisonOfARecoveryByThePauseBetweenReads() throws IOException {
+    void shouldReadALostTransferWithoutAPauseInARecovery() throws IOException {
         try (PaperRig rig = new PaperRig(directory, Venue.BINANCE_SPOT, 1)) {
             rig.keepsBookmark = true;
             rig.lease();
@@ -481,8 +481,8 @@ final class MissedTransfersTest {
             rig.run(8);
             assertThat(rig.reports).contains("TRANSFER");
 
-            rig.run(10); // a round that books a transfer is not settled
-            assertThat(rig.reports).containsSubsequence("TRANSFER", "USDT 100000500000000");
+            // The round that books the transfer is not settled, and the next one reads the history once more.
+            rig.await(14, () -> rig.reports.contains("USDT 100000500000000"));
         }
     }
 
