@@ -79,6 +79,7 @@ final class ProgramWorldsTest {
                 362_459, // a backstop's fill overtook an entry's, and the difference in cost was booked as rounding
                 363_179, // a hedge that waited for a backstop's cancellation hid a peak
                 364_233, // after a restore, a close waited for the pause between two reads of the transfers
+                365_347, // a level raise changed the legs' prices, and the check took that off the day's start
                 700_290 // a later withdrawal hid one from a gateway's outage
             })
     void shouldPassAWorldThatOnceFailed(long seed) {

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -102,10 +103,18 @@ final class LossWatch {
         }
     }
 
-    /** The losses that an earlier behaviour level has counted continue to count. */
+    /**
+     * The losses that an earlier behaviour level has counted continue to count. A raise may change the prices of hedged
+     * legs. Only a strategy's baseline moves with them, so only there must that change be taken out again.
+     */
     private void adopt(RiskScope scope, EngineState state) {
         final long reportedUnits = new Portfolio(state).profitUnits(scope, true);
-        final long units = atOwnPrices(scope, state) - reportedUnits;
+        final long countedUnits = scope.kind() == Scope.STRATEGY
+                ? atOwnPrices(scope, state)
+                : atPrices(
+                        scope,
+                        each -> state.valuation().lastTicks(each.shard(state).book()));
+        final long units = countedUnits - reportedUnits;
         final Range pnl = new Range(units, units);
         baselines.put(
                 new Key(scope.kind(), scope.id()),
@@ -214,14 +223,14 @@ final class LossWatch {
 
     /** As level 10 counts it: each position has its own price, even if that lags. */
     private long atOwnPrices(RiskScope scope, EngineState state) {
+        return atPrices(scope, each -> PnlWatch.ticks(state, each.shardId()));
+    }
+
+    private long atPrices(RiskScope scope, ToLongFunction<Owner> ticks) {
         return evidence.pnl().owners().stream()
                 .filter(each -> each.isIn(scope.kind(), scope.id(), evidence.markets()))
                 .mapToLong(each -> evidence.pnl().cashUnits(each)
-                        + evidence.pnl()
-                                .value(
-                                        each.shardId(),
-                                        evidence.pnl().units(each),
-                                        PnlWatch.ticks(state, each.shardId())))
+                        + evidence.pnl().value(each.shardId(), evidence.pnl().units(each), ticks.applyAsLong(each)))
                 .sum();
     }
 
