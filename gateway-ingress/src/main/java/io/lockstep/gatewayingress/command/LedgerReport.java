@@ -30,7 +30,7 @@ record LedgerReport(Directory directory, LedgerReader.Ledger ledger) {
                     each.isCompared() ? difference : "not compared",
                     amount(Directory.NO_SHARD, each.toleranceUnits())));
         }
-        text.append(ledger.changes().isEmpty() ? "\npending approvals: none" : "\npending approvals:");
+        text.append("\nthe ledger's pending approvals:").append(ledger.changes().isEmpty() ? " none" : "");
         for (final LedgerReader.Change each : ledger.changes()) {
             text.append(String.format(
                     "%n  change %d, requested by %s: account %d: %s %s %s%s, reason \"%s\"",
