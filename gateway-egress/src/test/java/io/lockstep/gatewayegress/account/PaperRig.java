@@ -371,29 +371,7 @@ final class PaperRig implements AutoCloseable {
     private boolean offer(DirectBuffer buffer, int offset, int length) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, offset);
         if (header.templateId() == ExecutionReportDecoder.TEMPLATE_ID) {
-            final var report = new ExecutionReportDecoder().wrapAndApplyHeader(buffer, offset, header);
-            reports.add(report.kind() + " " + report.orderId());
-            if (report.kind() == ExecutionKind.FILL) {
-                fills.add(report.orderId() + ": " + report.quantityLots() + " at " + report.priceTicks());
-                if (report.shardId() == 0 && !bookedFills.containsKey(report.tradeId())) {
-                    coinUnits += report.side() == io.lockstep.codecs.log.Side.BUY
-                            ? report.quantityLots()
-                            : -report.quantityLots();
-                    coinUnits -= report.feeAsset().equals(COIN) ? report.feeUnits() : 0;
-                }
-                bookedFills.putIfAbsent(
-                        report.tradeId(),
-                        new Fill(
-                                report.orderId(),
-                                report.side(),
-                                report.quantityLots(),
-                                report.priceTicks(),
-                                report.feeUnits()));
-            }
-            feeUnits += report.feeUnits();
-            if (report.kind() == ExecutionKind.EXPIRED && report.attempt() == 0) {
-                endedBackstops.add(report.quantityLots() / COIN_LOTS + " at " + report.priceTicks());
-            }
+            onExecution(new ExecutionReportDecoder().wrapAndApplyHeader(buffer, offset, header));
         } else if (header.templateId() == FundingReportDecoder.TEMPLATE_ID) {
             funding.add(new FundingReportDecoder()
                     .wrapAndApplyHeader(buffer, offset, header)
@@ -429,6 +407,31 @@ final class PaperRig implements AutoCloseable {
                     report.asset(), report.transactionId(), report.amountUnits(), report.venueTimeNs()));
         }
         return true;
+    }
+
+    private void onExecution(ExecutionReportDecoder report) {
+        reports.add(report.kind() + " " + report.orderId());
+        if (report.kind() == ExecutionKind.FILL) {
+            fills.add(report.orderId() + ": " + report.quantityLots() + " at " + report.priceTicks());
+            if (report.shardId() == 0 && !bookedFills.containsKey(report.tradeId())) {
+                coinUnits += report.side() == io.lockstep.codecs.log.Side.BUY
+                        ? report.quantityLots()
+                        : -report.quantityLots();
+                coinUnits -= report.feeAsset().equals(COIN) ? report.feeUnits() : 0;
+            }
+            bookedFills.putIfAbsent(
+                    report.tradeId(),
+                    new Fill(
+                            report.orderId(),
+                            report.side(),
+                            report.quantityLots(),
+                            report.priceTicks(),
+                            report.feeUnits()));
+        }
+        feeUnits += report.feeUnits();
+        if (report.kind() == ExecutionKind.EXPIRED && report.attempt() == 0) {
+            endedBackstops.add(report.quantityLots() / COIN_LOTS + " at " + report.priceTicks());
+        }
     }
 
     @Override
