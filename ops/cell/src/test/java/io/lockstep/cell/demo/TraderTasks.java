@@ -154,11 +154,14 @@ final class TraderTasks {
         you.fill("quantity", "0.002");
         you.fill("stop", priceTimes("1.2"));
         send();
-        you.await("document.querySelector('" + OPEN_ORDERS + " .price small')?.textContent.startsWith('trigger')");
+        // The stop of the previous task's trade may still be listed.
+        final String row = "[...document.querySelectorAll('" + OPEN_ORDERS + " tr')]"
+                + ".find((each) => /Buy Stop market.*trigger/.test(each.textContent))";
+        you.await(row);
         you.awaitText("Risk checks are previewed here"); // the cleared ticket moves everything below it
         dismissNotifications();
         // Not with the pointer: a strategy's fill can resize the position above, between aiming and clicking.
-        you.ask("document.querySelector('" + OPEN_ORDERS + " .more').click()");
+        you.ask(row + ".querySelector('.more').click()");
         final String trigger = "document.querySelector('button[aria-label^=\"Trigger price\"]')";
         you.await(trigger);
         you.ask(trigger + ".click()");
