@@ -182,7 +182,7 @@ final class DisasterDrillTest {
     private void restore() throws Exception {
         cell.run(new RestoreMain(), "").succeeded();
         cell.up();
-        cell.awaitShown("LOG_LOSS", "0\\.03 .*hold", "futures account .*holdings compared");
+        cell.awaitShown("LOG_LOSS", "0\\.03 .*hold", "Binance account .*holdings compared");
         cell.run(new ProcessMain(), "STOP " + cell.first(ProcessKind.CONNECT).name())
                 .succeeded();
         cell.start("connect", List.of(), "connect", "--config=" + cell.file(), "--reset-order-cursor");

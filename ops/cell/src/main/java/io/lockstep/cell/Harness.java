@@ -123,7 +123,11 @@ public enum Harness {
             new Setting(
                     "risk.limits",
                     "{ assets { BTC = 3000, ETH = 3000 }, venues { " + VenueRegistry.DEFAULT.name() + " = 5000 } }",
-                    "The market makers must reach the firm's limits.")),
+                    "The market makers must reach the firm's limits."),
+            new Setting(
+                    "venue.spot-buy-fee-in-base",
+                    "false",
+                    "After that fee, a maker holds too little to sell, and its budget allows no second purchase.")),
 
     RECOVERY_DRILL(
             INIT,
