@@ -55,6 +55,7 @@ public final class AlertMonitor implements EventListener {
             OutageConditions outages,
             EventAlerts events,
             BackstopAlerts backstops,
+            OutsideReductions reductions,
             DailySummary summary) {}
 
     private final Thresholds thresholds;
@@ -120,6 +121,7 @@ public final class AlertMonitor implements EventListener {
                 new OutageConditions(context),
                 new EventAlerts(context),
                 new BackstopAlerts(context),
+                new OutsideReductions(context),
                 new DailySummary(context, isAtCursor ? restoredDay : null));
     }
 
@@ -153,6 +155,7 @@ public final class AlertMonitor implements EventListener {
                 differences.put(alert.key(), alert);
             }
         }
+        final List<Alert> reductions = rules().reductions().afterEntry(entryEvents);
         if (timeNs < notBeforeNs) {
             return;
         }
@@ -161,6 +164,7 @@ public final class AlertMonitor implements EventListener {
         final Instant now = EpochNanos.toInstant(timeNs);
         final List<Notification> notifications = new ArrayList<>();
         addEvents(now, notifications);
+        reductions.forEach(alert -> tracker.onRepeatableEvent(now, alert, notifications));
         if (isNewSecond) {
             rules().backstops()
                     .cancelled(uncheckedNs, checkedSecond * SECOND_NS)
