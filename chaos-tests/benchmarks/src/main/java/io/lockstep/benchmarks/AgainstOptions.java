@@ -62,6 +62,11 @@ final class AgainstOptions {
             throw new IllegalArgumentException(AGAINST + " must name a clone of Lockstep, or " + LAST_RELEASE + ", but "
                     + other + " has no launcher");
         }
+        // This gives both builds their AOT caches. A cache in only one would change its heap size and its compiled
+        // code.
+        progress.println("building both …");
+        launch(home, List.of("build"));
+        launch(other, List.of("build"));
         final List<String> arguments = benchmarkArguments(parsed.expandedArgs());
         final BuildComparison comparison = new BuildComparison();
         for (int round = 1; round <= rounds; round++) {
@@ -80,7 +85,7 @@ final class AgainstOptions {
     }
 
     private static List<String> benchmarkArguments(List<String> given) {
-        final List<String> arguments = new ArrayList<>();
+        final List<String> arguments = new ArrayList<>(List.of("bench"));
         for (Iterator<String> each = given.iterator(); each.hasNext(); ) {
             final String argument = each.next();
             if (argument.equals(AGAINST) || argument.equals(ROUNDS)) {
@@ -94,11 +99,18 @@ final class AgainstOptions {
     }
 
     private static List<Figure> run(Path home, List<String> arguments) throws IOException, InterruptedException {
+        try (MappingIterator<Figure> figures = JSON.readerFor(Figure.class).readValues(launch(home, arguments))) {
+            return figures.readAll();
+        }
+    }
+
+    /** Returns the file with the launcher's output. */
+    private static File launch(Path home, List<String> arguments) throws IOException, InterruptedException {
         final Path target = Files.createDirectories(home.resolve("target"));
         final File results = target.resolve("bench.jsonl").toFile();
         final File log = target.resolve("bench.log").toFile();
         final List<String> command =
-                new ArrayList<>(List.of(home.resolve("lockstep").toString(), "bench"));
+                new ArrayList<>(List.of(home.resolve("lockstep").toString()));
         command.addAll(arguments);
         final Process process = new ProcessBuilder(command)
                 .redirectOutput(results)
@@ -111,9 +123,7 @@ final class AgainstOptions {
         } finally {
             process.destroy();
         }
-        try (MappingIterator<Figure> figures = JSON.readerFor(Figure.class).readValues(results)) {
-            return figures.readAll();
-        }
+        return results;
     }
 
     private static void print(List<Row> rows, boolean isJson, PrintWriter out) throws IOException {

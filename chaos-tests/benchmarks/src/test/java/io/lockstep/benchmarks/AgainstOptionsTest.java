@@ -40,8 +40,10 @@ class AgainstOptionsTest {
 
         assertThat(out.toString()).contains("0.90 (0.90 to 0.90) LOSS");
         assertThat(Files.readAllLines(folder.resolve("calls")))
-                .isEqualTo(Stream.of("old", "new", "new", "old")
-                        .map(name -> name + " bench engine --quick --json")
+                .isEqualTo(Stream.concat(
+                                Stream.of("new build", "old build"),
+                                Stream.of("old", "new", "new", "old")
+                                        .map(name -> name + " bench engine --quick --json"))
                         .toList());
     }
 
