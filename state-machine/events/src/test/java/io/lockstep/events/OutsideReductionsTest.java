@@ -94,16 +94,28 @@ final class OutsideReductionsTest {
     }
 
     @Test
-    void shouldWarnOnceWhenTheSaleOfAnUnlistedDepositTakesAPositionAndItsStop() {
+    void shouldWarnWhenTheSaleOfAnUnlistedDepositTakesAPositionAndItsStop() {
         log.stop(5_800_000, 2_000);
         fill(OUTSIDE, Side.SELL);
         fill(OUTSIDE, Side.SELL);
         transfer(2 * FILL_UNITS);
 
-        assertThat(warnings(0)).singleElement().satisfies(warning -> {
-            assertThat(warning.title()).endsWith("(unassigned) was reduced outside Lockstep");
-            assertThat(warning.text()).contains("0.02", "stop 58000", "have no stop", "lockstep command adopt");
-        });
+        assertThat(warnings(0))
+                .satisfiesExactly(
+                        first -> {
+                            assertThat(first.title()).endsWith("(unassigned) was reduced outside Lockstep");
+                            assertThat(first.text())
+                                    .contains(
+                                            "took 0.01000 of its 0.02000 coins, bought at 60000.00. What is left: 0.01000",
+                                            "stop 58000.00 ARMED");
+                        },
+                        second -> {
+                            assertThat(second.title()).endsWith("(unassigned) was closed outside Lockstep");
+                            assertThat(second.text())
+                                    .contains(
+                                            "Nothing is left, and the stop at 58000.00 has ended.",
+                                            "lockstep command adopt --stop");
+                        });
     }
 
     @Test

@@ -83,7 +83,7 @@ record VenueValidator(CellQueries cell, Arguments arguments) {
         return ValidCommand.of(input, "adoption of " + holding, adopt.to() + " has adopted " + holding)
                 .withRemedy(
                         RejectReason.BALANCE,
-                        "Adopt at most the coins that no position has, or the position difference that command ledger shows. To move a listed position, use assign.")
+                        "Adopt at most the coins that no position has, or the position difference that command ledger shows. Coins from a deposit that the exchange never listed need accept-balances first. To move a listed position, use assign.")
                 .withRemedy(RejectReason.OPPOSITE_POSITION, "Close the opposite position first.")
                 .withRemedy(RejectReason.UNKNOWN_STRATEGY, "Name a strategy or bot of this shard, or unassigned.")
                 .withRemedy(RejectReason.TRIGGER_PRICE, "The market has already passed this stop.");

@@ -155,7 +155,7 @@ public final class AlertMonitor implements EventListener {
                 differences.put(alert.key(), alert);
             }
         }
-        final List<Alert> reductions = rules().reductions().afterEntry(entryEvents);
+        final List<Alert> reductions = rules().reductions().afterEntry(position, entryEvents);
         if (timeNs < notBeforeNs) {
             return;
         }
@@ -164,7 +164,7 @@ public final class AlertMonitor implements EventListener {
         final Instant now = EpochNanos.toInstant(timeNs);
         final List<Notification> notifications = new ArrayList<>();
         addEvents(now, notifications);
-        reductions.forEach(alert -> tracker.onRepeatableEvent(now, alert, notifications));
+        reductions.forEach(alert -> notifications.add(alert.toNotification(Notification.Status.EVENT, now)));
         if (isNewSecond) {
             rules().backstops()
                     .cancelled(uncheckedNs, checkedSecond * SECOND_NS)

@@ -7,6 +7,8 @@ import io.lockstep.events.stream.EventContext;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.OwnPosition;
+import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.protection.StopState;
@@ -15,62 +17,91 @@ import io.lockstep.statemachine.wire.Names;
 import io.lockstep.statemachine.wire.OwnedPositions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports spot positions that shrink without an order of the cell. The engine cannot know which coins the user meant. If
  * the exchange lists a deposit after the sale of that deposit, the position's coins stay in the wallet without their stop.
  */
 final class OutsideReductions {
+    private static final String ADVICE = " If you meant other coins, such as a recent deposit, the position's coins are"
+            + " still in your wallet and have no stop. Once the deposit is booked, restore"
+            + " them with \"lockstep command adopt --stop\": see ops/docs/trading/positions.md#adopt-a-holding.";
+
+    private record Held(OwnedPosition position, long entryTicks) {}
+
     private final EngineState state;
     private final Names names;
     private final ScopeLabels labels;
-    private List<OwnedPosition> positions;
+    private List<Held> held;
 
     OutsideReductions(EventContext context) {
         state = context.state();
         names = context.names();
         labels = new ScopeLabels(context);
-        positions = spotPositions();
+        held = spotPositions();
     }
 
     /** To be called after every entry that changes a position. */
-    List<Alert> afterEntry(List<Event> events) {
-        final List<OwnedPosition> before = positions;
-        positions = spotPositions();
+    List<Alert> afterEntry(long logPosition, List<Event> events) {
+        final List<Held> before = held;
+        held = spotPositions();
         if (events.stream().anyMatch(event -> event instanceof Fill fill && fill.orderId() != 0)) {
             return List.of();
         }
-        final List<Alert> alerts = new ArrayList<>();
-        for (final Event event : events) {
-            if (event instanceof PositionUpdated updated) {
-                final int shardId = updated.shard().id();
-                if (lots(positions, shardId) < lots(before, shardId)) {
-                    on(before, shardId)
-                            .filter(position -> isManaged(position) && hasShrunk(position))
-                            .forEach(position -> alerts.add(alert(position)));
-                }
-            }
-        }
-        return alerts;
-    }
-
-    private List<OwnedPosition> spotPositions() {
-        return Stream.of(new Protection(state).stops())
-                .filter(position -> shard(position).instrument().kind().isSpot())
+        return events.stream()
+                .filter(PositionUpdated.class::isInstance)
+                .map(event -> ((PositionUpdated) event).shard().id())
+                .distinct()
+                .filter(shardId -> lots(held, shardId) < lots(before, shardId))
+                .flatMap(shardId -> on(before, shardId))
+                .filter(old -> isManaged(old.position()))
+                .flatMap(old -> alertIfReduced(logPosition, old).stream())
                 .toList();
     }
 
-    private Shard shard(OwnedPosition position) {
-        return state.shards().get(position.shardId());
+    private Optional<Alert> alertIfReduced(long logPosition, Held before) {
+        final OwnedPosition old = before.position();
+        final OwnedPosition rest = on(held, old.shardId())
+                .map(Held::position)
+                .filter(now -> now.strategyId() == old.strategyId())
+                .findFirst()
+                .orElse(null);
+        return rest == null || rest.lots() < old.lots()
+                ? Optional.of(alert(logPosition, before, rest))
+                : Optional.empty();
     }
 
-    private static Stream<OwnedPosition> on(List<OwnedPosition> positions, int shardId) {
-        return positions.stream().filter(position -> position.shardId() == shardId);
+    private List<Held> spotPositions() {
+        final List<Held> all = new ArrayList<>();
+        for (final OwnedPosition position : new Protection(state).stops()) {
+            final Shard shard = state.shards().get(position.shardId());
+            if (shard.instrument().kind().isSpot()) {
+                all.add(new Held(position, entryTicks(shard, position.strategyId())));
+            }
+        }
+        return all;
     }
 
-    private static long lots(List<OwnedPosition> positions, int shardId) {
-        return on(positions, shardId).mapToLong(OwnedPosition::lots).sum();
+    /** 0 for a position that only the suspense account holds. */
+    private static long entryTicks(Shard shard, int ownerId) {
+        for (Owner owner = shard.owners().operator(); owner != null; owner = owner.next()) {
+            final OwnPosition own = owner.position();
+            if (owner.id() == ownerId && own.units() > 0 && own.costUnits() > 0) {
+                return shard.instrument().ticksOf(own.costUnits(), own.units());
+            }
+        }
+        return 0;
+    }
+
+    private static Stream<Held> on(List<Held> all, int shardId) {
+        return all.stream().filter(each -> each.position().shardId() == shardId);
+    }
+
+    private static long lots(List<Held> all, int shardId) {
+        return on(all, shardId).mapToLong(each -> each.position().lots()).sum();
     }
 
     /** Leaves out what the user trades by hand without a stop. */
@@ -79,24 +110,25 @@ final class OutsideReductions {
                 && (position.strategyId() != SyntheticOrder.NO_STRATEGY || position.state() != StopState.NONE);
     }
 
-    private boolean hasShrunk(OwnedPosition before) {
-        return on(positions, before.shardId())
-                .noneMatch(now -> now.strategyId() == before.strategyId() && now.lots() >= before.lots());
-    }
-
-    private Alert alert(OwnedPosition before) {
-        final String shard = names.shard(before.shardId());
-        final String owner = OwnedPositions.owner(names, before);
+    private Alert alert(long logPosition, Held before, @Nullable OwnedPosition rest) {
+        final OwnedPosition old = before.position();
+        final int id = old.shardId();
+        final String owner = OwnedPositions.owner(names, old);
+        final String taken = names.coins(id, old.lots() - (rest == null ? 0 : rest.lots()));
+        final String entry = before.entryTicks() == 0 ? "" : ", bought at " + names.price(id, before.entryTicks());
+        final String outcome = rest != null
+                ? "What is left: " + OwnedPositions.text(names, rest)
+                : old.stopTicks() == 0
+                        ? "Nothing is left"
+                        : "Nothing is left, and the stop at " + names.price(id, old.stopTicks()) + " has ended";
         return new Alert(
                 Topic.UNPROTECTED_POSITION,
-                shard + "/" + owner + "/reduced",
+                names.shard(id) + "/" + owner + "/" + logPosition,
                 Severity.WARNING,
-                labels.of(Scope.SHARD, before.shardId()),
-                "A position on " + shard + " (" + owner + ") was reduced outside Lockstep",
-                "A sale, a withdrawal or a ledger correction took coins from this position: "
-                        + OwnedPositions.text(names, before)
-                        + ". \"lockstep status\" shows what is left. If you meant other coins, such as a recent deposit,"
-                        + " the position's coins are still in your wallet and have no stop."
-                        + " Restore them with \"lockstep command adopt\": see ops/docs/trading/positions.md.");
+                labels.of(Scope.SHARD, id),
+                "A position on " + names.shard(id) + " (" + owner + ") was " + (rest == null ? "closed" : "reduced")
+                        + " outside Lockstep",
+                "A sale, a withdrawal or a ledger correction took " + taken + " of its " + names.coins(id, old.lots())
+                        + " coins" + entry + ". " + outcome + "." + ADVICE);
     }
 }
