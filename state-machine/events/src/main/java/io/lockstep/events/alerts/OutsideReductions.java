@@ -44,7 +44,7 @@ final class OutsideReductions {
         held = spotPositions();
     }
 
-    /** To be called after every entry that changes a position. */
+    /** To be called after every entry that changes a position, and after every command of an operator. */
     List<Alert> afterEntry(long logPosition, List<Event> events) {
         final List<Held> before = held;
         held = spotPositions();
