@@ -7,7 +7,13 @@ import io.lockstep.benchmarks.measure.Median;
 import io.lockstep.cell.ChildProcess;
 import io.lockstep.codecs.Release;
 import io.lockstep.services.ChildOutput;
+import io.lockstep.testkit.EngineDriver;
+import java.io.File;
 import java.io.IOException;
+import java.net.URI;
+import java.net.URL;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -127,10 +133,7 @@ public final class EngineCommand implements Callable<Integer> {
                         "%,d open orders, %,d instruments with 20 levels or more; first and median of %d rounds",
                         orders, instruments, rounds));
         System.err.println("snapshot of " + orders + " orders …");
-        final List<String> lines = ChildOutput.of(ChildProcess.command(
-                MEMBER_HEAP,
-                SnapshotBench.class.getName(),
-                List.of(Integer.toString(orders), Integer.toString(instruments), Integer.toString(rounds))));
+        final List<String> lines = ChildOutput.of(snapshotCommand(MEMBER_HEAP, orders, instruments, rounds));
         final double[] writes = values(lines, "write ");
         final double[] loads = values(lines, "load ");
         figures.add("engine.snapshot.firstWriteMillis", writes[0], "ms");
@@ -146,10 +149,30 @@ public final class EngineCommand implements Callable<Integer> {
         final int orders = options.quick() ? 20_000 : 1_000_000;
         figures.say("many orders", String.format("%,d open orders in a heap of %s", orders, MANY_ORDERS_HEAP));
         System.err.println(orders + " open orders …");
-        final List<String> lines = ChildOutput.of(ChildProcess.command(
-                MANY_ORDERS_HEAP, SnapshotBench.class.getName(), List.of(Integer.toString(orders), "1000", "0")));
+        final List<String> lines = ChildOutput.of(snapshotCommand(MANY_ORDERS_HEAP, orders, 1_000, 0));
         figures.add("engine.manyOrders.count", orders, "orders");
         figures.add("engine.manyOrders.heapMegabytes", values(lines, "heap ")[0], "MB");
+    }
+
+    /**
+     * A JVM keeps the index of each jar that it has searched in its heap. The test kit follows the benchmarks' own jar on the class
+     * path, so that the measured heap includes no indexes of the libraries between them.
+     */
+    private static List<String> snapshotCommand(String heap, int orders, int instruments, int rounds) {
+        final List<String> command = new ArrayList<>(ChildProcess.command(
+                heap,
+                SnapshotBench.class.getName(),
+                List.of(Integer.toString(orders), Integer.toString(instruments), Integer.toString(rounds))));
+        final int classPath = command.indexOf("-cp") + 1;
+        final String benchmarks = location(SnapshotBench.class);
+        final String withTestKit = benchmarks + File.pathSeparator + location(EngineDriver.class);
+        command.set(classPath, command.get(classPath).replace(benchmarks, withTestKit));
+        return command;
+    }
+
+    private static String location(Class<?> type) {
+        final URL url = type.getProtectionDomain().getCodeSource().getLocation();
+        return Path.of(URI.create(url.toString())).toString();
     }
 
     private static double[] values(List<String> lines, String prefix) {
