@@ -48,7 +48,7 @@ final class EarlierLevelTest {
             a sale of own coins is a short         |    7 | ACCOUNTED | .* is short after selling
             a closed trade is opened again         |   40 | FINISHED  | .* opens a closed trade again
             the close of a shard gives up          |   27 | FINISHED  | close --shard .* does not finish
-            a strategy's PnL omits fees in BNB     |    1 | ACCOUNTED | the PnL of strategy .* a fee in BNB
+            a strategy's PnL omits fees in BNB     |   14 | ACCOUNTED | the PnL of strategy .* a fee in BNB
             an entry gets another owner's leverage |    4 | ENTERED   | .* has requested leverage
             """)
     void shouldFindTheWrongOutcomeOfLevel9(String defect, long seed, Checker checker, String message)
