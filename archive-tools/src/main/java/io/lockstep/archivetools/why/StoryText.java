@@ -18,6 +18,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +30,6 @@ public final class StoryText {
     private static final double NS_PER_MS = 1e6;
     private static final int MOST_TEXT = 240;
     private static final int SHOWN_CHECKS = 3;
-    /** Of what may be thousands, so many at either end: a market maker's order is moved all the time. */
-    private static final int SHOWN_AT_ENDS = 50;
 
     private final Consumer<String> lines;
     private final boolean isLong;
@@ -58,7 +57,7 @@ public final class StoryText {
         story.fills().forEach(fill -> write(fill, story.quantityUnit()));
         if (!story.attempts().isEmpty()) {
             lines.accept("latency");
-            writeEnds(story.attempts(), "attempts", attempt -> write(attempt, story.hops()));
+            writeExcerpt(story, story.attempts(), "attempts", Attempt::number, attempt -> write(attempt, story.hops()));
         }
         story.holes().forEach(hole -> lines.accept("MISSING: " + hole));
     }
@@ -99,13 +98,18 @@ public final class StoryText {
         return variable.name() + " " + (variable.hasChanged() ? variable.before() + " → " : "") + variable.after();
     }
 
-    /** In the middle some may be left out, unless all is wanted. */
-    private <T> void writeEnds(List<T> all, String what, Consumer<T> each) {
-        final int left = isLong ? 0 : Math.max(0, all.size() - 2 * SHOWN_AT_ENDS);
-        all.stream().limit(left == 0 ? all.size() : SHOWN_AT_ENDS).forEach(each);
-        if (left > 0) {
-            lines.accept("  … " + left + " more " + what + ": --long shows them");
-            all.stream().skip((long) SHOWN_AT_ENDS + left).forEach(each);
+    /** With {@code --long}, writes all items. */
+    private <T> void writeExcerpt(
+            Story story, List<T> items, String what, ToIntFunction<T> attemptOf, Consumer<T> each) {
+        if (isLong) {
+            items.forEach(each);
+        } else {
+            new Excerpt(story.way(), story.hops())
+                    .write(
+                            items,
+                            attemptOf,
+                            each,
+                            count -> lines.accept("  … " + count + " more " + what + ": --long shows them"));
         }
     }
 
@@ -155,9 +159,11 @@ public final class StoryText {
         lines.accept("timeline");
         final long beginNs = story.way().isEmpty() ? 0 : story.way().getFirst().timeNs();
         final long untilNs = isLong || story.endedNs() == 0 ? Long.MAX_VALUE : story.endedNs();
-        writeEnds(
+        writeExcerpt(
+                story,
                 story.way().stream().filter(step -> step.timeNs() <= untilNs).toList(),
                 "steps",
+                Step::attempt,
                 step -> write(step, beginNs));
         final long later =
                 story.way().stream().filter(step -> step.timeNs() > untilNs).count();
