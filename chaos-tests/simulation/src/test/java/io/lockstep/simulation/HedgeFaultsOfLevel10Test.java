@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Level 10 harms hedged positions in known ways. Random worlds must find each of them, whatever seed the search begins with. */
 @Tag("long")
-@Timeout(value = 15, unit = TimeUnit.MINUTES)
+@Timeout(value = 60, unit = TimeUnit.MINUTES) // MAX_WORLDS can take half an hour
 final class HedgeFaultsOfLevel10Test {
     private static final int LEVEL = 10;
     private static final int MAX_WORLDS = 1_500;
