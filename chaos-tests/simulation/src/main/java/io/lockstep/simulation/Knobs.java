@@ -55,7 +55,7 @@ record Knobs(
     /** The first level with all the commands that position worlds send. */
     static final int FIRST_POSITION_LEVEL = 8;
 
-    static final int FIRST_PROGRAM_LEVEL = Behaviour.HEDGED_POSITIONS.level() - 1;
+    static final int FIRST_PROGRAM_LEVEL = Behaviour.HEDGED_POSITIONS.level();
 
     private static final long SHORTEST_MS = 20;
     private static final Set<FaultKind> UPGRADES = EnumSet.range(FaultKind.MEMBER_UPGRADED, FaultKind.LEVEL_RAISED);

@@ -195,7 +195,9 @@ public final class SimulateMain implements Callable<Integer> {
             return checkers();
         }
         hasPositions |= hasBackstops || showsCoverage || hasHedges;
-        requireLevel(hasHedges ? Knobs.FIRST_PROGRAM_LEVEL : hasPositions ? Knobs.FIRST_POSITION_LEVEL : Levels.FIRST);
+        // Scripts may pass --hedges with the level before programs, which 0.6.0 accepted.
+        requireLevel(
+                hasHedges ? Knobs.FIRST_PROGRAM_LEVEL - 1 : hasPositions ? Knobs.FIRST_POSITION_LEVEL : Levels.FIRST);
         final Totals totals = new Totals(hasPositions);
         if (trace != null) {
             replay(trace, totals);

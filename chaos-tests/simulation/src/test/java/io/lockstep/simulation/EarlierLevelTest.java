@@ -80,6 +80,12 @@ final class EarlierLevelTest {
                 .isEqualTo(exitCode);
     }
 
+    @ParameterizedTest
+    @CsvSource({"8, false", "9, false", "10, true"})
+    void shouldRunProgramsOnlyAtLevelsWithHedgedPositions(int level, boolean hasPrograms) {
+        assertThat(Knobs.of(1, true, level, null).world().rules().hasPrograms()).isEqualTo(hasPrograms);
+    }
+
     /** The random script that this seed once drew. It is stored, because each new kind of action changes what a seed draws. */
     private static Trace stored(int level, long seed) throws IOException {
         return Trace.parse(Files.readString(Path.of("src/test/resources/simulate/level-" + level, seed + ".json")));
